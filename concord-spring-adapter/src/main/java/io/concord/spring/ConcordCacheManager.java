@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import javax.cache.CacheManager;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -24,6 +26,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     private final ConcordCacheManagerBuilder given;
     private final Outage outage = new Outage(System::nanoTime);
     private final ConcurrentHashMap<String, ConcordSpringCache> opened = new ConcurrentHashMap<>();
+    private final List<Consumer<ConcordSpringCache>> creationListeners = new CopyOnWriteArrayList<>();
     private @Nullable ClientManager client;
     private boolean destroyed;
 
@@ -81,7 +84,20 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
 
     @Override
     protected @Nullable Cache getMissingCache(String name) {
-        return given.isCreatingOnDemand() || given.names().contains(name) ? open(name) : null;
+        if (!given.isCreatingOnDemand() && !given.names().contains(name)) {
+            return null;
+        }
+        var cache = open(name);
+        creationListeners.forEach(listener -> listener.accept(cache));
+        return cache;
+    }
+
+    /**
+     * Adds a listener for the caches that are created on first use from now on. It runs on the thread that asks for the cache,
+     * and holds up the creation of other caches.
+     */
+    public void addCreationListener(Consumer<ConcordSpringCache> listener) {
+        creationListeners.add(listener);
     }
 
     @Override
@@ -91,7 +107,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
                 : super.decorateCache(cache);
     }
 
-    private Cache open(String name) {
+    private ConcordSpringCache open(String name) {
         return opened.computeIfAbsent(
                 name,
                 missing -> new ConcordSpringCache(

@@ -2,14 +2,16 @@ package io.concord.spring.boot;
 
 import io.concord.spring.ConcordSpringCache;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.cache.autoconfigure.metrics.CacheMetricsAutoConfiguration;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
-/** Configures the meters of Concord caches. Boot binds them for the caches that exist at startup. */
+/** Configures the meters of Concord caches. */
 @AutoConfiguration(before = CacheMetricsAutoConfiguration.class, after = ConcordAutoConfiguration.class)
 @ConditionalOnClass({MeterBinder.class, CacheMeterBinderProvider.class, ConcordSpringCache.class})
 public final class ConcordMetersAutoConfiguration {
@@ -17,5 +19,12 @@ public final class ConcordMetersAutoConfiguration {
     @ConditionalOnMissingBean(ConcordCacheMeterBinderProvider.class)
     ConcordCacheMeterBinderProvider concordCacheMeterBinderProvider() {
         return new ConcordCacheMeterBinderProvider();
+    }
+
+    /** Not lazy, because no other bean asks for it. */
+    @Bean
+    @Lazy(false)
+    LateCacheMeters concordLateCacheMeters(ListableBeanFactory beans) {
+        return new LateCacheMeters(beans);
     }
 }

@@ -3,19 +3,25 @@ package io.concord.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.jcache.MemoryCachingProvider;
+import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.ConcordSpringCache;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.cache.JCacheMetrics;
+import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
 import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.cache.CacheManager;
+import org.springframework.context.annotation.Configuration;
 
 class MetersTest {
     private final MemoryCachingProvider provider = new MemoryCachingProvider();
@@ -37,6 +43,52 @@ class MetersTest {
                                 .tag("cache.manager", "cacheManager")
                                 .functionCounters())
                         .hasSize(2));
+    }
+
+    @Test
+    void a_cache_that_is_created_on_first_use_has_the_same_meters() {
+        Applications.withCaching()
+                .withBean(SimpleMeterRegistry.class)
+                .withPropertyValues(
+                        "concord.cache.caches.books.key-prefix=shop", "concord.cache.transaction-aware=true")
+                .run(context -> {
+                    context.getBean(CacheManager.class).getCache("carts");
+
+                    var registry = context.getBean(MeterRegistry.class);
+                    assertThat(meters(registry, "cacheManager", "carts"))
+                            .contains("cache.failures.after.commit")
+                            .isEqualTo(meters(registry, "cacheManager", "books"));
+                });
+    }
+
+    @Test
+    void late_caches_of_an_own_manager_have_the_tag_of_its_other_caches() {
+        Applications.withCaching()
+                .withBean(SimpleMeterRegistry.class)
+                .withUserConfiguration(Shop.class)
+                .withBean(
+                        "shopCacheManager",
+                        ConcordCacheManager.class,
+                        () -> ConcordCacheManager.builder(provider.getCacheManager())
+                                .withCache("books", CacheSettings.DEFAULTS)
+                                .build())
+                .run(context -> {
+                    context.getBean(CacheManager.class).getCache("carts");
+
+                    var registry = context.getBean(MeterRegistry.class);
+                    assertThat(meters(registry, "shop", "books"))
+                            .isNotEmpty()
+                            .isEqualTo(meters(registry, "shop", "prices"))
+                            .isEqualTo(meters(registry, "shop", "carts"));
+                });
+    }
+
+    /** Uses a cache during the start, after Boot has bound the meters. */
+    @Configuration(proxyBeanMethods = false)
+    static class Shop {
+        Shop(CacheManager manager, CacheMetricsRegistrar registrar) {
+            manager.getCache("prices");
+        }
     }
 
     @Test
@@ -94,6 +146,13 @@ class MetersTest {
                 .build();
         manager.afterPropertiesSet();
         return Objects.requireNonNull(manager.getConcordCache(name));
+    }
+
+    private static List<String> meters(MeterRegistry registry, String manager, String cache) {
+        return Search.in(registry).tags("cache.manager", manager, "cache", cache).meters().stream()
+                .map(meter -> meter.getId().getName())
+                .sorted()
+                .toList();
     }
 
     private static double count(MeterRegistry registry, String name, String tag, String value) {
