@@ -337,6 +337,7 @@ public final class DurableStorage implements RaftStorage, AutoCloseable {
         closed = true;
         if (clean) {
             closeQuietly(log::sync);
+            closeQuietly(log::trim);
         }
         closeQuietly(() -> log.close(clean));
         closeQuietly(() -> committed.close(clean));

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the segments at start. A tail that was written but never synced is cut off and reported; every other deviation is damage.
- * A killed process may have left entries in the page cache only, so the log is synced here: from now on, all of it counts as
+ * Reads the segments at start. A tail that was written but never synced is cut off and reported, and padding is cut off
+ * silently; every other deviation is damage. A killed process may have left entries in the page cache only, so the log is synced here: from now on, all of it counts as
  * synced.
  */
 final class LogRecovery {
@@ -72,7 +72,7 @@ final class LogRecovery {
             acknowledged = Math.max(acknowledged, scan.syncedIndex());
             var problem = scan.problem();
             if (problem != null) {
-                cutTail(segment, scan.bytesBehind(), problem, last);
+                cutTail(segment, scan, problem, last);
             }
         } catch (FormatException e) {
             throw new StorageDamagedException(disk.name() + "/" + name, e);
@@ -99,14 +99,16 @@ final class LogRecovery {
         }
     }
 
-    private void cutTail(Segment segment, long bytes, String problem, boolean last) throws IOException {
+    private void cutTail(Segment segment, SegmentScan scan, String problem, boolean last) throws IOException {
         var index = segment.lastIndex() + 1;
         if (!last || index <= acknowledged) {
             throw damaged(segment.name(), problem + (last ? "; entries up to " + acknowledged + " were synced" : ""));
         }
-        cut(index, bytes);
-        notes.add(disk.name() + "/" + segment.name() + ": cut " + bytes + " bytes that were never synced, from entry "
-                + index + " on, at byte " + segment.end());
+        if (!scan.endsWithPadding()) {
+            cut(index, scan.bytesBehind());
+            notes.add(disk.name() + "/" + segment.name() + ": cut " + scan.bytesBehind()
+                    + " bytes that were never synced, from entry " + index + " on, at byte " + segment.end());
+        }
         segment.truncateFrom(index);
     }
 

@@ -12,13 +12,16 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A file of consecutive entries, {@code log-<first index>.seg}: a {@link SegmentHead}, then {@link LogRecord}s. It keeps in
- * memory the position and the term of each entry, and the time of the last one.
+ * A file of consecutive entries, {@code log-<first index>.seg}: a {@link SegmentHead}, then {@link LogRecord}s. The newest
+ * segment may end with {@linkplain #pad padding}. A segment keeps in memory the position and the term of each entry, and the time
+ * of the last one.
  */
 final class Segment {
     private static final String PREFIX = "log-";
     private static final String SUFFIX = ".seg";
     private static final Pattern NAME = Pattern.compile("log-[0-9]{20}\\.seg");
+
+    private static final int PADDING_BYTES = 64 << 10;
 
     private final String name;
     private final SegmentHead head;
@@ -27,6 +30,7 @@ final class Segment {
     private int[] offsets = new int[64];
     private int count;
     private int end = SegmentHead.BYTES;
+    private int paddingEnd;
     private long lastTerm;
     private long lastTimeMillis;
 
@@ -121,6 +125,29 @@ final class Segment {
         end += LogRecord.bytes(entry);
     }
 
+    /**
+     * Writes zeros after the last record, unless some are left there. The next records overwrite them, so their syncs need not
+     * wait until the file system has stored a new size and new blocks.
+     *
+     * @param bytesMax size that the file does not exceed for padding
+     */
+    void pad(int bytesMax) throws IOException {
+        if (paddingEnd <= end && end < bytesMax) {
+            var bytes = Math.min(PADDING_BYTES, bytesMax - end);
+            file.write(ByteBuffer.allocate(bytes), end);
+            paddingEnd = end + bytes;
+        }
+    }
+
+    /** Removes the padding. This is on disk when the method returns. */
+    void trim() throws IOException {
+        if (paddingEnd > end) {
+            file.truncate(end);
+            file.sync();
+        }
+        paddingEnd = 0;
+    }
+
     /** Removes the entry at an index and all later ones. This is on disk when the method returns. */
     void truncateFrom(long index) throws IOException {
         end = offset(index);
@@ -130,6 +157,7 @@ final class Segment {
         lastTimeMillis = count == 0
                 ? head.previousTimeMillis()
                 : read(index - 1, index - 1, 0).get(0).timeMillis();
+        paddingEnd = 0;
         file.truncate(end);
         file.sync();
     }

@@ -38,6 +38,17 @@ final class SegmentScan {
         return fileBytes - segment.end();
     }
 
+    /** Returns whether only zeros follow the last good record. */
+    boolean endsWithPadding() throws IOException {
+        for (long at = segment.end(); at < fileBytes; at++) {
+            require(at, 1);
+            if (window.get(place(at)) != 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     void run() throws IOException {
         while (segment.end() < fileBytes) {
             var record = recordAt(segment.end());

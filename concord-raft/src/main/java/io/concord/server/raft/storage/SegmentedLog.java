@@ -18,6 +18,9 @@ final class SegmentedLog {
     private static final int BUFFER_BYTES_FIRST = 16 << 10;
     private static final int BUFFER_BYTES = 1 << 20;
 
+    /** Larger writes get no padding: they would use it up after a few syncs, and so write most bytes twice. */
+    private static final int PADDED_WRITE_BYTES_MAX = 8 << 10;
+
     private final Disk disk;
     private final int segmentBytes;
     private final EntryCache cache;
@@ -132,6 +135,7 @@ final class SegmentedLog {
         for (var entry : entries) {
             if (!segment.isEmpty() && segment.end() + (long) LogRecord.bytes(entry) > segmentBytes) {
                 write(segment, start);
+                segment.trim();
                 sync(segment);
                 segment = create();
                 start = segment.end();
@@ -143,6 +147,9 @@ final class SegmentedLog {
             }
         }
         write(segment, start);
+        if (segment.end() - start <= PADDED_WRITE_BYTES_MAX) {
+            segment.pad(segmentBytes);
+        }
     }
 
     /**
@@ -195,6 +202,13 @@ final class SegmentedLog {
         cache.clear();
         dirty = false;
         snapshotAt(snapshot);
+    }
+
+    /** Removes the padding before a clean stop, because earlier releases report it as entries that were never synced. */
+    void trim() throws IOException {
+        if (active != null) {
+            active.trim();
+        }
     }
 
     void close(boolean clean) throws IOException {

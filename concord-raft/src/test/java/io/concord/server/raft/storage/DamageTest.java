@@ -135,6 +135,7 @@ class DamageTest {
     @Test
     void a_copy_of_a_record_in_the_data_of_an_entry_is_not_taken_for_a_record() throws IOException {
         var empty = new FakeDisk();
+        long end;
         try (var storage = DurableStorage.open(empty, Storages.ALICE, DurableStorage.Options.DEFAULT)) {
             Storages.append(storage, 1, 1, 1);
             // The value is a log file of another member, which has synced more entries.
@@ -143,9 +144,10 @@ class DamageTest {
                 Storages.append(other, 1, 5, 1);
             }
             storage.append(List.of(new Entry(2, 1, 21, Entry.Kind.COMMAND, foreign.bytes(Segment.name(1)))));
+            end = storage.logBytes();
             storage.abandon();
         }
-        empty.cut(Segment.name(1), empty.size(Segment.name(1)) - 1);
+        empty.cut(Segment.name(1), (int) end - 1);
 
         try (var storage = Storages.open(empty)) {
             assertThat(storage.lastIndex()).isEqualTo(1);

@@ -139,7 +139,7 @@ class DurableStorageTest {
 
         assertThat(storage.syncs() - before).isEqualTo(1);
         assertThat(storage.appendedBytes()).isEqualTo(2L * LogRecord.bytes(Storages.entry(1, 1)));
-        assertThat(storage.logBytes()).isEqualTo(disk.size(Segment.name(1)));
+        assertThat(storage.logBytes()).isEqualTo(SegmentHead.BYTES + storage.appendedBytes());
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.concord.server.raft.consensus.Entry;
 import io.concord.server.raft.consensus.HardState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
@@ -21,7 +22,7 @@ class RecoveryTest {
         write(1, 4);
         var synced = disk.size(Segment.name(4));
         appendWithoutSync(5, 6);
-        var written = disk.size(Segment.name(4));
+        var written = synced + 2 * LogRecord.bytes(Storages.entry(5, 1));
 
         for (var size = synced + 1; size < written; size++) {
             var torn = disk.copy();
@@ -29,7 +30,9 @@ class RecoveryTest {
             try (var storage = Storages.open(torn)) {
                 var whole = (size - synced) / ((written - synced) / 2);
                 assertThat(storage.lastIndex()).isEqualTo(4 + whole);
-                assertThat(storage.recovery().bytes()).isEqualTo((size - synced) % ((written - synced) / 2));
+                var rest = (size - synced) % ((written - synced) / 2);
+                // A record begins with its length, whose first three bytes are zeros here, like padding.
+                assertThat(storage.recovery().bytes()).isEqualTo(rest > 3 ? rest : 0);
                 Storages.append(storage, storage.lastIndex() + 1, 9, 2);
             }
             try (var storage = Storages.open(torn)) {
@@ -53,6 +56,50 @@ class RecoveryTest {
             assertThat(storage.recovery().firstIndex()).isEqualTo(2);
             assertThat(storage.recovery().bytes()).isEqualTo(12);
         }
+    }
+
+    @Test
+    void small_writes_do_not_change_the_size_of_the_file() throws IOException {
+        try (var storage = DurableStorage.open(disk, Storages.ALICE, DurableStorage.Options.DEFAULT)) {
+            Storages.append(storage, 1, 1, 1);
+            var padded = disk.size(Segment.name(1));
+
+            Storages.append(storage, 2, 100, 1);
+
+            assertThat(disk.size(Segment.name(1))).isEqualTo(padded);
+        }
+    }
+
+    @Test
+    void the_padding_of_a_killed_process_is_cut_off_without_a_report() throws IOException {
+        appendWithoutSync(1, 1);
+        assertThat(disk.size(Segment.name(1))).isGreaterThan(94);
+
+        try (var storage = Storages.open(disk)) {
+            assertThat(storage.lastIndex()).isOne();
+            assertThat(storage.recovery()).isEqualTo(RecoveryReport.NOTHING);
+            assertThat(disk.size(Segment.name(1))).isEqualTo(94);
+        }
+    }
+
+    /** Earlier releases refuse padding in a full segment, and report it in the newest one. */
+    @Test
+    void full_segments_and_a_stopped_member_have_no_padding() throws IOException {
+        write(1, 4);
+        disk.crash(new Random(1));
+
+        assertThat(disk.size(Segment.name(1))).isEqualTo(SegmentHead.BYTES + 3 * 57);
+        assertThat(disk.size(Segment.name(4))).isEqualTo(SegmentHead.BYTES + 57);
+    }
+
+    @Test
+    void zeros_in_place_of_a_synced_entry_are_refused() throws IOException {
+        write(1, 2);
+        var bytes = disk.bytes(Segment.name(1));
+        Arrays.fill(bytes, 94, bytes.length, (byte) 0);
+        disk.put(Segment.name(1), bytes);
+
+        requireRefused(Segment.name(1), "which should be entry 2, is damaged", "up to 2 were synced");
     }
 
     @Test
