@@ -175,6 +175,16 @@ public final class Consensus {
         }
     }
 
+    /**
+     * Tells the other members of new commits, if this member leads. Otherwise they learn of them with the next entry or
+     * heartbeat. The driver calls this when it has nothing else to do, which saves half of the messages of a busy cluster.
+     */
+    public void reportCommits() {
+        if (member.role() instanceof Leader leader) {
+            leader.reportCommits();
+        }
+    }
+
     /** Tells the algorithm that the storage has been synced. */
     public void synced() {
         member.synced();

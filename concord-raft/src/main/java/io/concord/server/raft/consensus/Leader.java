@@ -106,7 +106,15 @@ final class Leader extends Role {
         }
         peers.forEach((id, peer) -> {
             if (peers.isReachable(id, peer)) {
-                replication.replicate(id, peer, reads.round());
+                replication.replicate(id, peer);
+            }
+        });
+    }
+
+    void reportCommits() {
+        peers.forEach((id, peer) -> {
+            if (peers.isReachable(id, peer)) {
+                replication.reportCommits(id, peer, reads.round());
             }
         });
     }

@@ -10,25 +10,23 @@ final class Replication {
         this.member = member;
     }
 
-    /**
-     * Sends as many entries as the window allows. If there are none, it reports new commits. A member that cannot read the
-     * cluster's formats gets nothing.
-     */
-    void replicate(String id, Progress peer, long round) {
+    /** Sends as many entries as the window allows. A member that cannot read the cluster's formats gets nothing. */
+    void replicate(String id, Progress peer) {
         if (member.levels().refusal(member.membership(), id) != null) {
             return;
         }
-        var quiet = true;
         var settings = member.settings();
         while (peer.maySend(settings.windowBytesMax())
                 && (peer.nextIndex() <= member.storage().lastIndex() || peer.mode() == Progress.Mode.PROBE)) {
             if (!sendAppend(id, peer, settings)) {
                 break;
             }
-            quiet = false;
         }
-        var known = Math.min(member.commitIndex(), peer.matchIndex());
-        if (quiet && peer.sentCommitIndex() < known) {
+    }
+
+    /** Sends a heartbeat if the member has committed entries, and no message has told it so. */
+    void reportCommits(String id, Progress peer, long round) {
+        if (peer.sentCommitIndex() < Math.min(member.commitIndex(), peer.matchIndex())) {
             sendHeartbeat(id, peer, round);
         }
     }

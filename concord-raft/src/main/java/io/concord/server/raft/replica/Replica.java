@@ -157,6 +157,11 @@ public final class Replica {
         consensus.checkpoint(now);
     }
 
+    /** See {@link Consensus#reportCommits}. */
+    public void reportCommits() {
+        consensus.reportCommits();
+    }
+
     /** Requests a snapshot. The future completes with its index once the snapshot is on disk. */
     public void snapshot(CompletableFuture<Long> done) {
         snapshots.request(done);

@@ -26,6 +26,7 @@ final class Lab {
     private Predicate<Envelope> held = envelope -> false;
     private final Settings settings;
     private long now = 10_000;
+    private boolean reportsCommits = true;
 
     /** Creates the founding members of a new cluster. */
     Lab(String... ids) {
@@ -176,6 +177,11 @@ final class Lab {
         throw new AssertionError("the members do not come to rest");
     }
 
+    /** Sets whether leaders have the time to report commits in messages of their own. */
+    void reportCommits(boolean report) {
+        reportsCommits = report;
+    }
+
     /** Drops all messages that have not been delivered. */
     void loseMail() {
         mail.clear();
@@ -232,6 +238,9 @@ final class Lab {
         post(member.outbox().takeEarly());
         member.synced();
         member.flush();
+        if (reportsCommits) {
+            member.reportCommits();
+        }
         post(member.outbox().takeEarly());
         post(member.outbox().takeLate());
     }

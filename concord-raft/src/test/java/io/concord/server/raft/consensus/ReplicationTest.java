@@ -25,6 +25,40 @@ class ReplicationTest {
     }
 
     @Test
+    void a_busy_leader_reports_a_commit_with_the_next_entry() {
+        var leader = lab.elect();
+        lab.reportCommits(false);
+        lab.sent().clear();
+
+        var first = lab.propose(leader, new byte[] {1});
+        lab.deliver();
+        lab.propose(leader, new byte[] {2});
+        lab.deliver();
+
+        assertThat(lab.others(leader))
+                .allSatisfy(id -> assertThat(lab.member(id).commitIndex()).isEqualTo(first));
+        assertThat(lab.sent())
+                .as("each entry to two followers, and their answers")
+                .hasSize(8);
+    }
+
+    @Test
+    void a_leader_reports_the_last_commit_once() {
+        var leader = lab.elect();
+        lab.reportCommits(false);
+        var index = lab.propose(leader, new byte[] {1});
+        lab.deliver();
+        lab.sent().clear();
+
+        lab.reportCommits(true);
+        lab.deliver();
+
+        assertThat(lab.others(leader))
+                .allSatisfy(id -> assertThat(lab.member(id).commitIndex()).isEqualTo(index));
+        assertThat(lab.sent()).as("two heartbeats, and their answers").hasSize(4);
+    }
+
+    @Test
     void a_follower_knows_the_commit_index_of_its_leader() {
         var leader = lab.elect();
         var late = lab.others(leader).get(0);

@@ -192,6 +192,7 @@ final class Members {
             jobs = new ArrayList<>();
             due.forEach(Runnable::run);
             replica.tick(now);
+            replica.reportCommits();
             replica.settle(now);
         }
 

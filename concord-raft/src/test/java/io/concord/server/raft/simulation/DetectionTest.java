@@ -23,22 +23,22 @@ class DetectionTest {
 
     /** The planted bugs, each with the seed of a schedule that shows it. */
     static final List<Bug> BUGS = List.of(
-            Bug.without(Safeguard.VOTE_ONCE, 1),
-            Bug.without(Safeguard.VOTE_FOR_COMPLETE_LOGS, 2),
-            Bug.without(Safeguard.COMMIT_VERIFIED_ONLY, 2),
-            Bug.without(Safeguard.MATCH_PREVIOUS_ENTRY, 6),
-            Bug.without(Safeguard.REPLACE_CONFLICTS_ONLY, 12),
-            Bug.without(Safeguard.CONFIRM_READS, 6),
-            Bug.without(Safeguard.READ_AFTER_OWN_ENTRY, 12),
-            Bug.without(Safeguard.COUNT_KNOWN_DISKS_ONLY, 18),
-            Bug.without(Safeguard.CHANGE_ONE_AT_A_TIME, 1479),
+            Bug.without(Safeguard.VOTE_ONCE, 2004),
+            Bug.without(Safeguard.VOTE_FOR_COMPLETE_LOGS, 1001),
+            Bug.without(Safeguard.COMMIT_VERIFIED_ONLY, 2004),
+            Bug.without(Safeguard.MATCH_PREVIOUS_ENTRY, 1001),
+            Bug.without(Safeguard.REPLACE_CONFLICTS_ONLY, 1002),
+            Bug.without(Safeguard.CONFIRM_READS, 1022),
+            Bug.without(Safeguard.READ_AFTER_OWN_ENTRY, 1002),
+            Bug.without(Safeguard.COUNT_KNOWN_DISKS_ONLY, 2194),
+            Bug.without(Safeguard.CHANGE_ONE_AT_A_TIME, 2761),
             Bug.without(Safeguard.TIME_FROM_NEWEST_ENTRY, 1001),
             new Bug("acknowledges before sync", 0, sound -> sound.withDisk(FakeDisk::ignoreSync)),
             new Bug("loses renamed snapshots", 0, sound -> sound.withDisk(FakeDisk::loseRenames)),
-            new Bug("ignores checksums", 1549, sound -> sound.withDisk(FakeDisk::fitChecksums)),
+            new Bug("ignores checksums", 2052, sound -> sound.withDisk(FakeDisk::fitChecksums)),
             new Bug("forgets requests", 1006, Simulation.Plan::forgettingRequests),
-            new Bug("forgets term", 2015, sound -> sound.with(FlawedStorage.FORGETS_TERM)),
-            new Bug("keeps conflicts", 2002, sound -> sound.with(FlawedStorage.KEEPS_CONFLICTS)));
+            new Bug("forgets term", 1055, sound -> sound.with(FlawedStorage.FORGETS_TERM)),
+            new Bug("keeps conflicts", 1001, sound -> sound.with(FlawedStorage.KEEPS_CONFLICTS)));
 
     record Bug(String name, long schedule, UnaryOperator<Simulation.Plan> plant) {
         static Bug without(Safeguard safeguard, long schedule) {

@@ -230,6 +230,9 @@ final class SimulatedMember {
             for (var job : jobs) {
                 job.run(replica, now);
             }
+            if (world.random().nextBoolean()) {
+                replica.reportCommits();
+            }
             var led = replica.status().leads();
             replica.settle(now);
             var status = replica.status();

@@ -243,6 +243,7 @@ public final class RaftNode implements AutoCloseable {
     private Submitter submitter(LongConsumer commitNanos) {
         return new Submitter(
                 (command, whenDecided) -> thread.offer((member, now) -> member.propose(command, now, whenDecided)),
+                () -> thread.offer((member, now) -> member.reportCommits()),
                 sender,
                 threads.completions(),
                 commitNanos);

@@ -24,6 +24,9 @@ final class ReplicaThread implements AutoCloseable {
     private static final int BATCH_MAX = 8_192;
     private static final long STOP_TIMEOUT_MILLIS = 10_000;
 
+    /** How long a leader waits for the next command, whose entry would report the commit of the last one. */
+    private static final long REPORT_MILLIS = 1;
+
     /** A job on the thread; {@code now} is the time of {@link #nowMillis}. */
     interface Job {
         void run(Replica replica, long now);
@@ -111,11 +114,16 @@ final class ReplicaThread implements AutoCloseable {
         var member = Objects.requireNonNull(replica, "start sets the replica");
         var batch = new ArrayList<Job>();
         var ticked = nowMillis();
+        var mayHaveCommits = false;
         try {
             onApplied.accept(member.status().appliedIndex());
             while (!stopping && failStop.reason().isEmpty()) {
-                take(batch, Math.max(1, ticked + tickMillis - nowMillis()));
+                take(batch, mayHaveCommits ? REPORT_MILLIS : Math.max(1, ticked + tickMillis - nowMillis()));
                 var now = nowMillis();
+                if (batch.isEmpty()) {
+                    member.reportCommits();
+                }
+                mayHaveCommits = !batch.isEmpty() && member.status().leads();
                 for (var job : batch) {
                     job.run(member, now);
                 }

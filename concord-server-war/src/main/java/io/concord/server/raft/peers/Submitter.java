@@ -28,6 +28,7 @@ public final class Submitter {
     private record InFlight(Leadership leadership, CompletableFuture<Attempt> result) {}
 
     private final BiPredicate<byte[], Consumer<ProposalOutcome>> ownLog;
+    private final Runnable reportCommits;
     private final PeerMessageSender sender;
     private final Executor executor;
     private final LongConsumer commitNanos;
@@ -38,14 +39,17 @@ public final class Submitter {
     /**
      * @param ownLog puts a command into this node's log and later reports its outcome; returns false if the log cannot take more
      *     commands now
+     * @param reportCommits makes this node tell its followers of new commits without a delay; does not block
      * @param commitNanos receives how long a command took from this node's log until it was applied
      */
     public Submitter(
             BiPredicate<byte[], Consumer<ProposalOutcome>> ownLog,
+            Runnable reportCommits,
             PeerMessageSender sender,
             Executor executor,
             LongConsumer commitNanos) {
         this.ownLog = ownLog;
+        this.reportCommits = reportCommits;
         this.sender = sender;
         this.executor = executor;
         this.commitNanos = commitNanos;
@@ -63,7 +67,7 @@ public final class Submitter {
         inFlight.put(id, new InFlight(current, result));
         result.whenComplete((attempt, failure) -> inFlight.remove(id));
         if (current.self()) {
-            submitLocally(command).thenAccept(result::complete);
+            submitLocally(command, () -> {}).thenAccept(result::complete);
         } else if (!sender.sendTo(leader, new PeerMessage.Submit(id, command))) {
             result.complete(new Attempt.NotLeader());
         }
@@ -76,7 +80,8 @@ public final class Submitter {
 
     /** Handles a command from a peer that takes this node for the leader. */
     void onSubmit(Address from, PeerMessage.Submit submit) {
-        submitLocally(submit.command())
+        // The peer's caller may read its write there at once, as a request for a lock does.
+        submitLocally(submit.command(), reportCommits)
                 .thenAcceptAsync(attempt -> sender.send(from, new PeerMessage.Answer(submit.id(), attempt)), executor);
     }
 
@@ -96,7 +101,8 @@ public final class Submitter {
                 .forEach(entry -> executor.execute(() -> entry.result().complete(new Attempt.Lost())));
     }
 
-    private CompletableFuture<Attempt> submitLocally(byte[] command) {
+    /** @param whenApplied runs on the replica's thread, before the future completes */
+    private CompletableFuture<Attempt> submitLocally(byte[] command, Runnable whenApplied) {
         var result = new CompletableFuture<Attempt>();
         // Justification: the future completes on the executor, because its callbacks must not hold up the replica's
         // thread.
@@ -104,6 +110,7 @@ public final class Submitter {
         var taken = ownLog.test(command, outcome -> {
             if (outcome instanceof ProposalOutcome.Applied) {
                 commitNanos.accept(System.nanoTime() - begin);
+                whenApplied.run();
             }
             executor.execute(() -> result.complete(attempt(outcome)));
         });

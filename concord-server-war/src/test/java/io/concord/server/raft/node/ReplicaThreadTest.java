@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.server.raft.consensus.Consensus;
+import io.concord.server.raft.consensus.Envelope;
 import io.concord.server.raft.consensus.Self;
 import io.concord.server.raft.consensus.Settings;
 import io.concord.server.raft.replica.ProposalOutcome;
@@ -17,15 +18,17 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A single member on its thread, with errors that stop it and errors that do not. */
+/** A member on its thread, with errors that stop it and errors that do not. */
 class ReplicaThreadTest {
     private static final UUID INCARNATION = new UUID(1, 2);
     private static final Settings SETTINGS = Settings.of(100);
@@ -39,14 +42,7 @@ class ReplicaThreadTest {
 
     @BeforeEach
     void start() throws IOException {
-        var storage = DurableStorage.open(
-                disk, new DurableStorage.Origin("n1", INCARNATION, true), DurableStorage.Options.DEFAULT);
-        var self = new Self("n1", INCARNATION, null, 1, List.of("n1"));
-        var consensus = new Consensus(SETTINGS, self, storage, new Random(1), ReplicaThread.nowMillis());
-        var digests = new DigestWatch("n1", () -> 1, id -> true, () -> {}, reason -> {});
-        var host = new ReplicaHost(envelope -> {}, Runnable::run, thread, digests, failStop, new NodeEvents("n1"));
-        replica = new Replica(consensus, storage, new PickyMachine(), host, SETTINGS, 1 << 20, 1);
-        thread.start(replica);
+        replica = start(new Self("n1", INCARNATION, null, 1, List.of("n1")), disk, thread, envelope -> {});
         await().until(() -> replica.status().leads()
                 && replica.status().appliedIndex() == replica.status().lastIndex());
     }
@@ -104,6 +100,47 @@ class ReplicaThreadTest {
 
         assertThat(taken).succeedsWithin(NodeCluster.TIMEOUT);
         await().until(() -> thread.standstillMillis() < 50);
+    }
+
+    /** Neither thread ticks by itself, so no regular heartbeat can report the commit. */
+    @Test
+    void an_idle_leader_tells_its_follower_of_the_last_commit() throws IOException {
+        var ids = List.of("a", "b");
+        try (var leading = new ReplicaThread("a", Integer.MAX_VALUE, index -> {}, status -> {}, failStop);
+                var following = new ReplicaThread("b", Integer.MAX_VALUE, index -> {}, status -> {}, failStop)) {
+            var leader = start(new Self("a", INCARNATION, null, 1, ids), new FakeDisk(), leading, to(following));
+            var follower = start(new Self("b", new UUID(3, 4), null, 1, ids), new FakeDisk(), following, to(leading));
+            leading.offer((member, now) -> member.connected(Set.of("b"), now));
+            await().atMost(NodeCluster.TIMEOUT).until(() -> {
+                leading.offer((member, now) -> {
+                    if (!member.status().leads()) {
+                        member.tick(now);
+                    }
+                });
+                return leader.status().leads();
+            });
+
+            leading.offer((member, now) -> member.propose(new byte[] {1}, now, fates::add));
+
+            await().atMost(NodeCluster.TIMEOUT).until(() -> fates.size() == 1);
+            var index = ((ProposalOutcome.Applied) fates.remove()).index();
+            await().atMost(NodeCluster.TIMEOUT).until(() -> follower.status().appliedIndex() == index);
+        }
+    }
+
+    private static Consumer<Envelope> to(ReplicaThread receiver) {
+        return envelope -> receiver.offer((member, now) -> member.receive(envelope, now));
+    }
+
+    private Replica start(Self self, FakeDisk on, ReplicaThread running, Consumer<Envelope> wire) throws IOException {
+        var storage = DurableStorage.open(
+                on, new DurableStorage.Origin(self.id(), self.incarnation(), true), DurableStorage.Options.DEFAULT);
+        var consensus = new Consensus(SETTINGS, self, storage, new Random(1), ReplicaThread.nowMillis());
+        var digests = new DigestWatch(self.id(), () -> 1, id -> true, () -> {}, reason -> {});
+        var host = new ReplicaHost(wire, Runnable::run, running, digests, failStop, new NodeEvents(self.id()));
+        var started = new Replica(consensus, storage, new PickyMachine(), host, SETTINGS, 1 << 20, 1);
+        running.start(started);
+        return started;
     }
 
     private static void awaitUninterrupted(CountDownLatch latch) {
