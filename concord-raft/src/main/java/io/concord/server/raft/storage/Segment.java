@@ -127,12 +127,12 @@ final class Segment {
 
     /**
      * Writes zeros after the last record, unless some are left there. The next records overwrite them, so their syncs need not
-     * wait until the file system has stored a new size and new blocks.
+     * wait until the file system has stored a new size and new blocks. A nearly full disk keeps its space for records.
      *
      * @param bytesMax size that the file does not exceed for padding
      */
-    void pad(int bytesMax) throws IOException {
-        if (paddingEnd <= end && end < bytesMax) {
+    void pad(Disk disk, int bytesMax) throws IOException {
+        if (paddingEnd <= end && end < bytesMax && disk.freeBytes() >= 16 * PADDING_BYTES) {
             var bytes = Math.min(PADDING_BYTES, bytesMax - end);
             file.write(ByteBuffer.allocate(bytes), end);
             paddingEnd = end + bytes;

@@ -148,7 +148,7 @@ final class SegmentedLog {
         }
         write(segment, start);
         if (segment.end() - start <= PADDED_WRITE_BYTES_MAX) {
-            segment.pad(segmentBytes);
+            segment.pad(disk, segmentBytes);
         }
     }
 

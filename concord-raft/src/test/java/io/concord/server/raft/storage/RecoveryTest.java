@@ -71,6 +71,15 @@ class RecoveryTest {
     }
 
     @Test
+    void a_nearly_full_disk_gets_no_padding() throws IOException {
+        disk.freeBytes(60_000);
+
+        appendWithoutSync(1, 1);
+
+        assertThat(disk.size(Segment.name(1))).isEqualTo(94);
+    }
+
+    @Test
     void the_padding_of_a_killed_process_is_cut_off_without_a_report() throws IOException {
         appendWithoutSync(1, 1);
         assertThat(disk.size(Segment.name(1))).isGreaterThan(94);

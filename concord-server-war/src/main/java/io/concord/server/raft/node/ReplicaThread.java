@@ -114,13 +114,14 @@ final class ReplicaThread implements AutoCloseable {
         var member = Objects.requireNonNull(replica, "start sets the replica");
         var batch = new ArrayList<Job>();
         var ticked = nowMillis();
+        var moved = ticked;
         var mayHaveCommits = false;
         try {
             onApplied.accept(member.status().appliedIndex());
             while (!stopping && failStop.reason().isEmpty()) {
                 take(batch, mayHaveCommits ? REPORT_MILLIS : Math.max(1, ticked + tickMillis - nowMillis()));
                 var now = nowMillis();
-                if (batch.isEmpty()) {
+                if (batch.isEmpty() || now - moved > REPORT_MILLIS) {
                     member.reportCommits();
                 }
                 mayHaveCommits = !batch.isEmpty() && member.status().leads();
@@ -137,7 +138,11 @@ final class ReplicaThread implements AutoCloseable {
                 }
                 var before = member.status();
                 member.settle(now);
-                report(before, member.status());
+                var after = member.status();
+                if (after.lastIndex() != before.lastIndex() || after.commitIndex() != before.commitIndex()) {
+                    moved = now;
+                }
+                report(before, after);
                 turnedMillis = nowMillis();
             }
         } catch (InterruptedException e) {
