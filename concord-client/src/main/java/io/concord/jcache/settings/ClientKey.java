@@ -81,7 +81,7 @@ public enum ClientKey {
             "concord.client.serial-filter",
             "additional classes that Java serialization may read, for example "
                     + "`com.acme.**;!com.acme.internal.*`; declared types and value types of the JDK are always "
-                    + "allowed"),
+                    + "allowed. A property that begins with `;` adds to the value of the other sources"),
     VALUE_FORMAT_PROVIDER(
             "concord.client.value-format-provider",
             "class name of a `ValueFormatProvider`, for your own value format; default: the one that "

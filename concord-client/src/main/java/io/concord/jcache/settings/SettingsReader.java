@@ -164,9 +164,19 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
                     + " or " + ValueSettings.MISS);
         }
         return new ValueSettings(
-                text(ClientKey.SERIAL_FILTER, ""),
+                serialFilter(),
                 text(ClientKey.VALUE_FORMAT_PROVIDER, ""),
                 undecodable.equals(ValueSettings.MISS));
+    }
+
+    /** A property that begins with a semicolon adds to the filter of the other sources. Spring Boot's starter uses this. */
+    private String serialFilter() {
+        var filter = text(ClientKey.SERIAL_FILTER, "");
+        return filter.startsWith(";") && sources.property(ClientKey.SERIAL_FILTER).isPresent()
+                ? sources.ambient(ClientKey.SERIAL_FILTER)
+                        .map(found -> found.value() + filter)
+                        .orElse(filter.substring(1))
+                : filter;
     }
 
     private NearSettings.Mode nearMode() {

@@ -42,6 +42,18 @@ class ClientSettingsTest {
     }
 
     @Test
+    void a_serial_filter_that_begins_with_a_semicolon_adds_to_that_of_the_file() {
+        properties.put("concord.client.serial-filter", ";com.acme.**");
+        assertThat(read(NAMED).values().serialFilter()).isEqualTo("com.acme.**");
+
+        file = "concord.client.serial-filter=!com.acme.Secret;org.other.*";
+        assertThat(read(NAMED).values().serialFilter()).isEqualTo("!com.acme.Secret;org.other.*;com.acme.**");
+
+        properties.put("concord.client.serial-filter", "com.acme.**");
+        assertThat(read(NAMED).values().serialFilter()).isEqualTo("com.acme.**");
+    }
+
+    @Test
     void the_default_address_is_the_local_cluster() {
         var settings = read(ClientSettings.DEFAULT_URI);
 

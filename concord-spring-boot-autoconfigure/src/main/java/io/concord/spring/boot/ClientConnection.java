@@ -4,10 +4,10 @@ import io.concord.client.Concord;
 import io.concord.client.ConcordBuilder;
 import io.concord.jcache.api.TokenSupplier;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,13 +50,17 @@ record ClientConnection(
         return builder;
     }
 
-    /** Returns the filter for deserialization. The application's own patterns come first, because the first match decides. */
+    /**
+     * Returns the filter for deserialization. The application's own patterns come first, because the first match decides. If Boot
+     * has none, the filter begins with a semicolon, so that the client puts those of its other sources there.
+     */
     private Optional<String> filter() {
-        var patterns = Stream.concat(
-                        Stream.ofNullable(properties.serialFilter()).filter(given -> !given.isBlank()),
-                        packages.stream().filter(name -> !name.isEmpty()).map(name -> name + ".**"))
-                .collect(Collectors.joining(";"));
-        return patterns.isEmpty() ? Optional.empty() : Optional.of(patterns);
+        var filter = Objects.requireNonNullElse(properties.serialFilter(), "").strip()
+                + packages.stream()
+                        .filter(name -> !name.isEmpty())
+                        .map(name -> ";" + name + ".**")
+                        .collect(Collectors.joining());
+        return filter.isEmpty() ? Optional.empty() : Optional.of(filter);
     }
 
     private static boolean isOfConnection(String key) {

@@ -64,7 +64,7 @@ class ConnectionTest {
         var application = Applications.withoutCaching().withUserConfiguration(Shop.class);
 
         application.run(context -> assertThat(settings(context))
-                .containsOnly(entryOf("concord.client.serial-filter", "com.acme.shop.**")));
+                .containsOnly(entryOf("concord.client.serial-filter", ";com.acme.shop.**")));
         application
                 .withPropertyValues("concord.client.serial-filter=!com.acme.shop.Secret;org.other.*")
                 .run(context -> assertThat(settings(context))
