@@ -290,6 +290,11 @@
         <classifier>tests</classifier>
       </dependency>
       <dependency>
+        <groupId>org.jsr107.ri</groupId>
+        <artifactId>cache-annotations-ri-common</artifactId>
+        <version>${cache-api.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>jcache</artifactId>
         <version>${caffeine.version}</version>

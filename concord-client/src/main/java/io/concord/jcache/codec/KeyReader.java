@@ -46,7 +46,10 @@ final class KeyReader {
             throw malformed();
         }
         var tag = next();
-        if (tag == KeyTags.ARRAY && parent != KeyTags.ARGUMENTS && parent != KeyTags.ARRAY) {
+        if (tag == KeyTags.ARRAY
+                && parent != KeyTags.ARGUMENTS
+                && parent != KeyTags.GENERATED
+                && parent != KeyTags.ARRAY) {
             throw malformed();
         }
         require(KeyTags.MARK);
@@ -71,6 +74,7 @@ final class KeyReader {
             case KeyTags.SET -> new LinkedHashSet<>(items);
             case KeyTags.MAP -> map(items);
             case KeyTags.ARGUMENTS -> SimpleKeys.make(serial.load(SimpleKeys.CLASS), items);
+            case KeyTags.GENERATED -> SimpleKeys.make(serial.load(SimpleKeys.GENERATED), items);
             default -> optional(items);
         };
     }

@@ -16,10 +16,12 @@ final class KeyTags {
     static final char CLASS = 'C';
 
     /**
-     * The tag of Spring's {@code SimpleKey}. Only a {@code SimpleKey} may hold arrays, because it compares them by their
-     * elements.
+     * The tag of Spring's {@code SimpleKey}. It may hold arrays, because it compares them by their elements.
      */
     static final char ARGUMENTS = 'q';
+
+    /** The tag of a key that the reference implementation of the JSR-107 annotations generates. It may hold arrays, too. */
+    static final char GENERATED = 'g';
 
     static final char ARRAY = 'y';
 
@@ -36,7 +38,7 @@ final class KeyTags {
 
     static boolean isComposed(char tag) {
         return switch (tag) {
-            case RECORD, LIST, SET, MAP, OPTIONAL, ARGUMENTS, ARRAY -> true;
+            case RECORD, LIST, SET, MAP, OPTIONAL, ARGUMENTS, GENERATED, ARRAY -> true;
             default -> false;
         };
     }

@@ -63,17 +63,17 @@ record KeyWriter(Serial serial, Map<Class<?>, RecordShape> shapes) {
         return KnownCollections.isMap(value) ? list(KeyTags.MAP, "", entries((Map<?, ?>) value, depth)) : null;
     }
 
-    /** Writes a {@code SimpleKey} in its serialized form if it has a canonical one, and otherwise argument by argument. */
+    /** Writes the key of a method in its serialized form if it has a canonical one, and otherwise argument by argument. */
     private String arguments(Object key, int depth) {
         var arguments = SimpleKeys.arguments(key);
         var serialized = arguments.stream().anyMatch(SimpleKeys::hasNoSerialForm)
                 ? null
                 : serial.canonicalWithoutCollections(key);
-        if (serialized != null) {
+        if (serialized != null && !SimpleKeys.dependsOnTheJvm(key, serialized)) {
             return tagged(KeyTags.SERIALIZED, BASE64.encodeToString(serialized));
         }
         return list(
-                KeyTags.ARGUMENTS,
+                SimpleKeys.isGenerated(key) ? KeyTags.GENERATED : KeyTags.ARGUMENTS,
                 "",
                 arguments.stream().map(each -> argument(each, depth)).toList());
     }

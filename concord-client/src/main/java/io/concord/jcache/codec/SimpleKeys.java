@@ -5,6 +5,7 @@ import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.InaccessibleObjectException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -14,27 +15,41 @@ import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles Spring's {@code SimpleKey}, a key made of the arguments of a method. Uses reflection, because the client does not
- * depend on Spring.
+ * Handles keys that are made of the arguments of a method: Spring's {@code SimpleKey}, and that of the reference implementation
+ * of the JSR-107 annotations. Uses reflection, because the client depends on neither.
  */
 final class SimpleKeys {
     static final String CLASS = "org.springframework.cache.interceptor.SimpleKey";
+    static final String GENERATED = "org.jsr107.ri.annotations.DefaultGeneratedCacheKey";
 
     private SimpleKeys() {}
 
     static boolean isOne(Object value) {
-        return value.getClass().getName().equals(CLASS);
+        return value.getClass().getName().equals(CLASS) || isGenerated(value);
+    }
+
+    static boolean isGenerated(Object value) {
+        return value.getClass().getName().equals(GENERATED);
+    }
+
+    /**
+     * Returns whether another JVM may serialize an equal key differently. A generated key stores its hash code, and that of an
+     * enum constant differs between JVMs.
+     */
+    static boolean dependsOnTheJvm(Object key, byte[] serialized) {
+        return isGenerated(key) && new String(serialized, StandardCharsets.ISO_8859_1).contains(Enum.class.getName());
     }
 
     /** Returns the arguments in their order. The name of the field is stable, because it is part of the serialized form. */
     static List<@Nullable Object> arguments(Object key) {
         try {
-            var field = key.getClass().getDeclaredField("params");
+            var field = key.getClass().getDeclaredField(isGenerated(key) ? "parameters" : "params");
             field.setAccessible(true);
             return new ArrayList<>(Arrays.asList((Object[]) field.get(key)));
         } catch (ReflectiveOperationException | InaccessibleObjectException e) {
             throw new CacheException(
-                    "the arguments of a SimpleKey cannot be read; open org.springframework.cache.interceptor to reflection",
+                    "the arguments of a " + key.getClass().getSimpleName() + " cannot be read; open "
+                            + key.getClass().getPackageName() + " to reflection",
                     e);
         }
     }
@@ -53,7 +68,7 @@ final class SimpleKeys {
         try {
             return type.getConstructor(Object[].class).newInstance((Object) arguments.toArray());
         } catch (ReflectiveOperationException e) {
-            throw new UndecodableException("a SimpleKey cannot be created from its arguments", e);
+            throw new UndecodableException("a " + type.getSimpleName() + " cannot be created from its arguments", e);
         }
     }
 

@@ -30,9 +30,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
+import org.jsr107.ri.annotations.DefaultGeneratedCacheKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -52,6 +54,25 @@ class KeyCodecTest {
 
     static Stream<Arguments> keys() {
         return Samples.keys().entrySet().stream().map(sample -> Arguments.of(sample.getKey(), sample.getValue()));
+    }
+
+    @Test
+    void a_generated_key_of_the_annotations_does_not_depend_on_the_hash_code_of_an_enum_constant() {
+        var key = new DefaultGeneratedCacheKey(new Object[] {TimeUnit.DAYS, new int[] {1}, "de"});
+
+        assertThat(CODEC.encode(key).text()).isEqualTo("g:(e:java.util.concurrent.TimeUnit:DAYS,y:int(i:1),s:de)");
+        assertThat(CODEC.decode(CODEC.encode(key))).isEqualTo(key);
+    }
+
+    @Test
+    void a_generated_key_of_the_annotations_takes_collections_and_otherwise_keeps_its_released_form() {
+        var plain = new DefaultGeneratedCacheKey(new Object[] {7L, "de"});
+        var listing = new DefaultGeneratedCacheKey(new Object[] {List.of(7L), "de"});
+
+        assertThat(CODEC.encode(plain).text()).startsWith("j:");
+        assertThat(CODEC.encode(listing).text()).isEqualTo("g:(a:(l:7),s:de)");
+        assertThat(CODEC.decode(CODEC.encode(plain))).isEqualTo(plain);
+        assertThat(CODEC.decode(CODEC.encode(listing))).isEqualTo(listing);
     }
 
     @Test
