@@ -54,6 +54,18 @@ class ConcordCacheTest {
     }
 
     @Test
+    void an_iterator_returns_long_keys_whole() {
+        var start = "x".repeat(1_100);
+        cache.put(start + "a", 1);
+        cache.put(start + "b", 2);
+
+        var found = new HashMap<String, Integer>();
+        cache.forEach(entry -> found.put(entry.getKey(), entry.getValue()));
+
+        assertThat(found).isEqualTo(Map.of(start + "a", 1, start + "b", 2));
+    }
+
+    @Test
     void compare_and_set_replaces_an_entry_only_at_the_expected_revision() {
         cache.put("a", 1);
         var seen = cache.getVersioned("a").orElseThrow();

@@ -104,14 +104,22 @@ class ProxyIT {
     }
 
     /** The address in {@code proxy_pass} ends with a path, so nginx decodes the path of the request. */
-    @Test
-    void the_shortest_configuration_of_nginx_passes_keys_unchanged() throws Exception {
-        run("nginx", NGINX.formatted(files, """
+    @ParameterizedTest
+    @ValueSource(strings = {"nginx", "haproxy"})
+    void the_shortest_configuration_passes_keys_unchanged(String program) throws Exception {
+        var nginx = """
                 server {
                     listen 127.0.0.1:%d;
                     location / { proxy_pass %s/; }
                 }
-                """.formatted(port, cluster.endpoint("n1"))));
+                """.formatted(port, cluster.endpoint("n1"));
+        var haproxy = """
+                listen concord
+                    mode http
+                    bind 127.0.0.1:%d
+                    server n1 %s
+                """.formatted(port, cluster.endpoint("n1").getAuthority());
+        run(program, program.equals("nginx") ? NGINX.formatted(files, nginx) : haproxy);
         var client = new Client(URI.create("http://127.0.0.1:" + port), token);
         await().atMost(TIMEOUT)
                 .ignoreExceptions()

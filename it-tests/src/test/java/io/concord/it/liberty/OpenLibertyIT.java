@@ -101,6 +101,10 @@ class OpenLibertyIT {
         assertThat(answer(second, "/add?item=milk")).isEqualTo("[tea, milk]");
         awaitAnswer(first, browser, "/cart", "[tea, milk]");
 
+        // Without ALL_SESSION_ATTRIBUTES, the new id would lack the cart, which this request does not set.
+        assertThat(answer(first, "/new-id")).isEqualTo("changed");
+        awaitAnswer(second, browser, "/cart", "[tea, milk]");
+
         answer(first, "/leave");
         awaitAnswer(second, browser, "/cart", "[]");
 

@@ -38,6 +38,10 @@ public final class Shop extends HttpServlet {
             case "/cart" -> {
                 return cart(request).toString();
             }
+            case "/new-id" -> {
+                var old = request.getSession().getId();
+                return request.changeSessionId().equals(old) ? "same" : "changed";
+            }
             case "/hurry" -> {
                 request.getSession().setMaxInactiveInterval(1);
                 return "one second";
