@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -51,12 +52,32 @@ class StartScriptTest {
         assertThat(ended.text()).contains("'/no/such/file' (CONCORD_CLUSTER_TLS_KEYSTORE_PASSWORD_FILE)");
     }
 
+    @Test
+    void the_script_finds_its_archive_through_a_symbolic_link() throws Exception {
+        var bin = Files.createDirectories(directory.resolve("bin"));
+        Files.copy(
+                Project.DEPLOY.resolve("concord-server"),
+                bin.resolve("concord-server"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        var link = Files.createSymbolicLink(
+                Files.createDirectories(directory.resolve("usr/sbin")).resolve("concord"),
+                Path.of("../../bin/concord-server"));
+
+        var ended = run(link, Map.of());
+
+        assertThat(ended.text())
+                .contains("CONCORD_DATA_DIR=" + directory.toRealPath().resolve("data"));
+    }
+
     private Ended run(Map<String, String> variables) throws IOException, InterruptedException {
+        return run(Project.DEPLOY.resolve("concord-server"), variables);
+    }
+
+    private Ended run(Path script, Map<String, String> variables) throws IOException, InterruptedException {
         var server = Files.createDirectories(directory.resolve("wlp/bin")).resolve("server");
         Files.writeString(server, "#!/bin/sh\nenv\n");
         Files.setPosixFilePermissions(server, PosixFilePermissions.fromString("rwx------"));
-        var builder =
-                new ProcessBuilder(Project.DEPLOY.resolve("concord-server").toString()).redirectErrorStream(true);
+        var builder = new ProcessBuilder(script.toString()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("CONCORD_") || name.startsWith("OPENJ9_"));
         builder.environment().put("WLP_HOME", directory.resolve("wlp").toString());
         builder.environment().put("WLP_OUTPUT_DIR", directory.resolve("run").toString());
