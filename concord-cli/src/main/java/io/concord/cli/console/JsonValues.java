@@ -13,6 +13,8 @@ import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,20 @@ public final class JsonValues {
             return json.readObject();
         } catch (JsonException e) {
             throw new IOException("a line is not a JSON object", e);
+        }
+    }
+
+    /**
+     * Returns the JSON text in a file.
+     *
+     * @param content what the file has, for the message
+     * @throws CommandFailure if the file cannot be read, or has no valid JSON
+     */
+    public static String checked(String content, Path file) {
+        try {
+            return checked(Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw CommandFailure.unreadable(content, file, e);
         }
     }
 

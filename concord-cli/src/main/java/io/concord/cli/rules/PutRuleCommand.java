@@ -1,13 +1,10 @@
 package io.concord.cli.rules;
 
-import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteRequest;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +72,7 @@ final class PutRuleCommand extends ChangeCommand {
             if (described) {
                 throw usage("give --file, or --group, --subject, --anybody and --grant, not both");
             }
-            return read(file);
+            return JsonValues.checked("the rule", file);
         }
         if (grants.isEmpty() || (groups.isEmpty() && subjects.isEmpty() && !anybody)) {
             throw usage("a rule needs --grant, and --group, --subject or --anybody to grant it to");
@@ -87,13 +84,5 @@ final class PutRuleCommand extends ChangeCommand {
                 .add("grants", Json.createArrayBuilder(grants))
                 .build()
                 .toString();
-    }
-
-    private static String read(Path path) {
-        try {
-            return JsonValues.checked(Files.readAllBytes(path));
-        } catch (IOException e) {
-            throw CommandFailure.unreadable("the rule", path, e);
-        }
     }
 }

@@ -12,6 +12,7 @@ import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import java.nio.file.Path;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -89,18 +90,35 @@ public final class NamespaceCommand extends CommandGroup {
                 description = "Maximum number of bytes of all keys and values.")
         private @Nullable Long maxBytes;
 
+        @Option(
+                names = "--file",
+                paramLabel = "FILE",
+                description = "File with the namespace as JSON, instead of these options.")
+        private @Nullable Path file;
+
         @Option(names = "--must-be-new", description = "Fail if the namespace exists.")
         private boolean mustBeNew;
 
-        @Override
-        public Integer call() {
+        private String body() {
             var settings = Json.createObjectBuilder();
             JsonValues.add(settings, "defaultTtl", defaultTtl);
             JsonValues.add(settings, "maxEntries", maxEntries);
             JsonValues.add(settings, "maxBytes", maxBytes);
-            var body = settings.build();
+            var options = settings.build();
+            if (file == null) {
+                return options.isEmpty() ? "" : options.toString();
+            }
+            if (!options.isEmpty()) {
+                throw usage("give --file, or --default-ttl, --max-entries and --max-bytes, not both");
+            }
+            return JsonValues.checked("the namespace", file);
+        }
+
+        @Override
+        public Integer call() {
+            var body = body();
             var request = RemoteRequest.put(path());
-            request = body.isEmpty() ? request : request.json(body.toString());
+            request = body.isEmpty() ? request : request.json(body);
             var answer = send(mustBeNew ? request.ifAbsent() : request);
             var existing = body.isEmpty() ? "already exists" : "already existed; its limits were changed";
             return showThat(answer, space -> answer.status() == CREATED ? "was created" : existing);

@@ -5,20 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.cli.Concord;
 import io.concord.cli.console.Terminal;
 import io.concord.cli.remote.FakeEndpoints;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NamespaceCommandTest {
     private final StringWriter out = new StringWriter();
     private final List<String> asked = new ArrayList<>();
+    private final List<String> bodies = new ArrayList<>();
 
     private void namespace(int status, String body, String... arguments) {
         try (var endpoints = new FakeEndpoints()) {
             var server = endpoints.open(exchange -> {
                 asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
+                bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
                 FakeEndpoints.answer(exchange, status, body);
             });
             var words = new ArrayList<>(List.of("namespace"));
@@ -55,6 +62,16 @@ class NamespaceCommandTest {
                         "PUT /v1/namespaces/shop",
                         "PUT /v1/namespaces/shop",
                         "POST /v1/namespaces/shop/clear");
+    }
+
+    @Test
+    void a_listed_namespace_is_written_back_from_a_file_of_windows(@TempDir Path directory) throws IOException {
+        var listed = "{\"namespace\":\"shop\",\"entries\":2,\"bytes\":9,\"maxEntries\":5}\r\n";
+        var file = Files.writeString(directory.resolve("shop.json"), listed, StandardCharsets.UTF_16);
+
+        namespace(200, "{\"namespace\":\"shop\"}", "create", "shop", "--file", file.toString());
+
+        assertThat(bodies).containsExactly(listed);
     }
 
     @Test

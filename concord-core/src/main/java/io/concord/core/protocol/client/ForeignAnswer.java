@@ -53,7 +53,9 @@ record ForeignAnswer(Effect effect, String text) {
             case 413 ->
                 new ForeignAnswer(
                         Effect.REFUSED,
-                        describe(status, "a proxy does not accept a body of this size; raise its limit for bodies"));
+                        describe(
+                                status,
+                                "a proxy does not accept a body of this size; raise its limit for bodies (in nginx client_max_body_size, by default 1 MiB)"));
             case 414, 431 ->
                 new ForeignAnswer(
                         Effect.REFUSED,
