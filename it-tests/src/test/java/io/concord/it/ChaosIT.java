@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.core.Seeds;
 import io.concord.core.history.Action;
 import io.concord.core.history.History;
 import io.concord.core.history.LinearizabilityChecker;
@@ -49,7 +50,7 @@ class ChaosIT {
     void the_history_stays_linearizable_while_faults_hit_a_cluster_under_load() throws Exception {
         Path data;
         try (var chaos = ChaosCluster.start("chaos")) {
-            try (var clients = ChaosClients.start(chaos.cluster(), history, 1)) {
+            try (var clients = ChaosClients.start(chaos.cluster(), history, Seeds.FIRST)) {
                 for (var round = 0; round < Integer.getInteger("chaos.rounds", 1); round++) {
                     for (var fault : faults()) {
                         endure(fault, chaos, clients.acks());

@@ -2,6 +2,7 @@ package io.concord.jcache.near;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.core.Seeds;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.operation.DataOutcome.Found;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random orders of reads, answers, writes, events, gaps and time. Entries from memory are within the bound, and include the
  * client's own writes.
  */
+@Tag("random")
 class StalenessTest {
     private static final int RUNS = 1_500;
     private static final int STEPS = 400;
@@ -30,7 +33,7 @@ class StalenessTest {
     @ValueSource(booleans = {false, true})
     void an_entry_from_memory_is_never_older_than_the_bound(boolean withGaps) {
         long served = 0;
-        for (int seed = 0; seed < RUNS; seed++) {
+        for (long seed = Seeds.FIRST; seed < Seeds.FIRST + RUNS; seed++) {
             served += new Run(seed, withGaps).go();
         }
 
@@ -39,7 +42,7 @@ class StalenessTest {
 
     @Test
     void a_validated_read_returns_a_state_between_its_call_and_its_answer() {
-        for (int seed = 0; seed < RUNS; seed++) {
+        for (long seed = Seeds.FIRST; seed < Seeds.FIRST + RUNS; seed++) {
             new ValidatedRun(seed).go();
         }
     }
@@ -55,7 +58,7 @@ class StalenessTest {
         final Map<Key, List<Past>> past = new HashMap<>();
         long nanos;
 
-        World(int seed) {
+        World(long seed) {
             random = new Random(seed);
             keys.forEach(key -> now.put(key, Optional.empty()));
         }
@@ -101,10 +104,10 @@ class StalenessTest {
                 store, FakeStore.CACHE, new NearLimits(2, 100_000), Duration.ofNanos(BOUND_NANOS), () -> nanos);
         private final Map<Key, Long> ownRevision = new HashMap<>();
         private final boolean withGaps;
-        private final int seed;
+        private final long seed;
         private int served;
 
-        Run(int seed, boolean withGaps) {
+        Run(long seed, boolean withGaps) {
             super(seed);
             this.seed = seed;
             this.withGaps = withGaps;
@@ -186,7 +189,7 @@ class StalenessTest {
         private final List<Found> wrong = new ArrayList<>();
         private int answered;
 
-        ValidatedRun(int seed) {
+        ValidatedRun(long seed) {
             super(seed);
         }
 

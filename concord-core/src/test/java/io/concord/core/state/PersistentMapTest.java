@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.concord.core.Seeds;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -13,11 +14,13 @@ import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("random")
 class PersistentMapTest {
 
     @Test
@@ -34,7 +37,7 @@ class PersistentMapTest {
     @ValueSource(ints = {4, 40, 400, 4_000})
     void random_changes_have_the_same_result_as_in_a_tree_map(int keys) {
         for (long seed = 0; seed < 40; seed++) {
-            agree(new Random(seed), keys);
+            agree(new Random(Seeds.FIRST + seed), keys);
         }
     }
 
@@ -83,7 +86,7 @@ class PersistentMapTest {
 
     @Test
     void old_versions_do_not_change() {
-        var random = new Random(7);
+        var random = new Random(Seeds.FIRST);
         var versions = new ArrayList<PersistentMap<Integer, Integer>>();
         var expected = new ArrayList<List<Map.Entry<Integer, Integer>>>();
         var map = PersistentMap.<Integer, Integer>empty();
@@ -125,7 +128,7 @@ class PersistentMapTest {
     @CsvSource({"3, 100", "30, 100", "3000, 10"})
     void cutting_and_joining_keep_the_structure(int keys, int seeds) {
         for (long seed = 0; seed < seeds; seed++) {
-            var random = new Random(seed);
+            var random = new Random(Seeds.FIRST + seed);
             var actual = PersistentMap.<Integer, Integer>empty();
             var expected = new TreeMap<Integer, Integer>();
             for (int round = 0; round < 30; round++) {
@@ -150,7 +153,7 @@ class PersistentMapTest {
     @ValueSource(ints = {1, 3, 30, 3_000})
     void removing_many_keys_at_once_equals_removing_each(int keys) {
         for (long seed = 0; seed < 100; seed++) {
-            var random = new Random(seed);
+            var random = new Random(Seeds.FIRST + seed);
             var expected = new TreeMap<Integer, Integer>();
             var removed = new TreeSet<Integer>();
             for (int i = 0; i < keys; i++) {

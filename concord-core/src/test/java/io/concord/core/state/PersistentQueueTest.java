@@ -3,16 +3,19 @@ package io.concord.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.core.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("random")
 class PersistentQueueTest {
 
     @Test
@@ -41,7 +44,7 @@ class PersistentQueueTest {
     @ValueSource(ints = {0, 1, 31, 32, 33, 1_000_003})
     void random_changes_have_the_same_result_as_in_a_deque(int first) {
         for (long seed = 0; seed < 40; seed++) {
-            agree(new Random(seed), first);
+            agree(new Random(Seeds.FIRST + seed), first);
         }
     }
 

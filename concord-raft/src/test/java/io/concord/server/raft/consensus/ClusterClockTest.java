@@ -3,9 +3,11 @@ package io.concord.server.raft.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cluster's time as one member counts it. */
+@Tag("random")
 class ClusterClockTest {
     private static final long MILLI_NANOS = 1_000_000;
 
@@ -39,7 +41,7 @@ class ClusterClockTest {
     @Test
     void a_thousand_changes_of_leader_do_not_gain_a_millisecond() {
         for (var seed = 0; seed < 100; seed++) {
-            var random = new Random(seed);
+            var random = new Random(Long.getLong("random.seed", 1) + seed);
             var trueNanos = 0L;
             var stamp = 0L;
             for (var leader = 0; leader < 1_000; leader++) {

@@ -3,6 +3,7 @@ package io.concord.server.service.locks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.core.Seeds;
 import io.concord.core.model.Entry;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
@@ -13,13 +14,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("random")
 class LockQueueTest {
-    private static final Random RANDOM = new Random(7);
+    private static final Random RANDOM = new Random(Seeds.FIRST);
 
     private static LockQueue queue(LockName name, String... values) {
         var log = new MemoryLog();

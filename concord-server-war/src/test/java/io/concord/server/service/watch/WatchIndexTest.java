@@ -2,6 +2,7 @@ package io.concord.server.service.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.core.Seeds;
 import io.concord.core.model.Author;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.Entry;
@@ -19,8 +20,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("random")
 class WatchIndexTest {
     private static final Namespace OTHER = new Namespace("other");
 
@@ -58,7 +61,7 @@ class WatchIndexTest {
 
     @Test
     void the_index_finds_the_same_watchers_as_a_check_of_every_filter() {
-        var random = new Random(20);
+        var random = new Random(Seeds.FIRST);
         var watchers = new HashSet<Watcher>();
         for (var step = 0; step < 2_000; step++) {
             if (random.nextInt(3) > 0 || watchers.isEmpty()) {
