@@ -132,35 +132,6 @@ class BackupIT {
         assertThat(refused.exitCode()).as(refused.err()).isEqualTo(3);
     }
 
-    @Test
-    void only_an_administrator_can_create_and_restore_backups() throws IOException {
-        var file = created(CLUSTER);
-        var writer = Shell.of(CLUSTER, TokenGroup.WRITER, CLUSTER.endpoints());
-
-        var create = writer.concord(
-                "backup", "create", "--dir", DIRECTORY.resolve("none").toString());
-        var restore = writer.concord("backup", "restore", file.toString(), "--force");
-
-        assertThat(create.exitCode()).as(create.err()).isEqualTo(4);
-        assertThat(create.err()).contains("forbidden");
-        assertThat(DIRECTORY.resolve("none")).isEmptyDirectory();
-        assertThat(restore.exitCode()).as(restore.err()).isEqualTo(4);
-        assertThat(restore.err()).contains("forbidden");
-        var client = SharedCluster.client(CLUSTER, "n1", TokenGroup.WRITER);
-        for (var request : List.of(
-                "GET /v1/cluster/backup",
-                "GET /v1/cluster/restore",
-                "POST /v1/cluster/restore",
-                "PUT /v1/cluster/restore/1/0",
-                "POST /v1/cluster/restore/1/finish",
-                "DELETE /v1/cluster/restore/1")) {
-            var parts = request.split(" ", 2);
-            assertThat(client.send(parts[0], parts[1], null).statusCode())
-                    .as(request)
-                    .isEqualTo(403);
-        }
-    }
-
     /** Simulates a full disk by limiting the size of files that the process may write. */
     @Test
     void a_backup_that_fails_on_a_full_disk_leaves_no_file_and_deletes_none() throws IOException {

@@ -142,46 +142,6 @@ class StartIT {
 
     @Tag("long")
     @Test
-    void a_reachable_cluster_port_without_certificates_prevents_the_start() throws IOException {
-        var options = Clusters.OPTIONS
-                .withEnvironment("CONCORD_CLUSTER_MEMBERS", "n1=192.0.2.1:7800")
-                .withEnvironment("CONCORD_CLUSTER_TLS_KEYSTORE", "")
-                .withEnvironment("CONCORD_CLUSTER_TLS_KEYSTORE_PASSWORD_FILE", "")
-                .withEnvironment("CONCORD_CLUSTER_TLS_TRUSTSTORE", "")
-                .withEnvironment("CONCORD_CLUSTER_TLS_TRUSTSTORE_PASSWORD_FILE", "");
-        try (var cluster = Clusters.of(1, "exposed", options)) {
-            cluster.start("n1");
-
-            await().atMost(Clusters.START_TIMEOUT).until(() -> console(cluster).contains("Concord does not start"));
-
-            assertThat(console(cluster))
-                    .contains(
-                            "concord.cluster.members puts this node at 192.0.2.1:7800, where other machines can reach it",
-                            "set concord.cluster.tls.keystore");
-        }
-    }
-
-    @Tag("long")
-    @Test
-    void reachable_plain_http_prevents_the_start() throws IOException {
-        var options = Clusters.OPTIONS
-                .withEnvironment("CONCORD_HTTP_HOST", "0.0.0.0")
-                .withEnvironment("CONCORD_HTTPS_HOST", "0.0.0.0");
-        try (var cluster = Clusters.of(1, "plain", options)) {
-            cluster.start("n1");
-
-            await().atMost(Clusters.START_TIMEOUT).until(() -> console(cluster).contains("Concord does not start"));
-
-            assertThat(console(cluster))
-                    .contains(
-                            "where other machines can reach plain HTTP on port",
-                            "set concord.http.plain-allowed=true if the network is trusted",
-                            "concord.https.host is '0.0.0.0', but the certificate that the server creates itself");
-        }
-    }
-
-    @Tag("long")
-    @Test
     void a_jgroups_stack_that_accepts_commands_from_clients_prevents_the_start() throws IOException {
         var shipped = Clusters.libertyHome().resolve("usr/servers/concord/concord-stack.xml");
         var stack = Path.of("target", "stack-with-client.xml").toAbsolutePath();

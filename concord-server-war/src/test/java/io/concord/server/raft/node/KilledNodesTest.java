@@ -57,9 +57,7 @@ class KilledNodesTest {
         assertThat(lostWhenKilled("leader", cluster.leader())).isEmpty();
     }
 
-    /** {@link MixedVersionTest} restarts all members one after the other, too, but without load. */
     @Test
-    @Tag("long")
     void no_acknowledged_write_is_lost_in_a_rolling_restart_under_load() throws IOException {
         for (var id : cluster.ids()) {
             try (var writes = new AcknowledgedWrites(cluster, "rolling-" + id, cluster.ids())) {
