@@ -1301,7 +1301,7 @@ paths:
       summary: Registers an instance of a service, or renews its registration
       x-concord-role: concord-writer
       description: |-
-        An instance disappears when its time to live or its lease ends. If the body is the same as before, only the time to
+        An instance disappears when its registration or its lease expires. If the body is the same as before, only the time to
         live starts again, and watchers get no event.
       parameters:
         - $ref: '#/components/parameters/instanceTtl'
@@ -2636,7 +2636,7 @@ components:
       name: ttl
       in: query
       description: |-
-        Time to live of the registration, or `never`. Send the request again before it ends. Not allowed together with
+        Time to live of the registration, or `never`. Send the request again before it expires. Not allowed together with
         `lease`.
       schema:
         type: string

@@ -89,7 +89,7 @@ final class Copy<V> implements WatchObserver {
                 entries.clear();
                 whole.entries().forEach(entry -> entries.put(new Key(entry.key()), entry));
                 read = whole.revision();
-                tell();
+                notifyListeners();
                 return;
             } catch (ConcordException e) {
                 if (complete.completeExceptionally(e)) {
@@ -134,7 +134,7 @@ final class Copy<V> implements WatchObserver {
     public void commitEnds(long revision) {
         if (changed) {
             changed = false;
-            tell();
+            notifyListeners();
         }
     }
 
@@ -149,7 +149,7 @@ final class Copy<V> implements WatchObserver {
         }
     }
 
-    private void tell() {
+    private void notifyListeners() {
         var copy = new LinkedHashMap<String, Entry<V>>();
         entries.forEach((key, entry) -> copy.put(key.text(), entry));
         try {

@@ -3,7 +3,7 @@ package io.concord.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that the outcome of a change is unknown: it may have happened or not. Either no answer came in time, or the waiting
+ * Signals that the outcome of a change is unknown. Either no answer came in time, or the waiting
  * thread was interrupted. The client has already sent the change several times, and the cluster has carried it out at most once.
  */
 public final class IndeterminateException extends ConcordException {

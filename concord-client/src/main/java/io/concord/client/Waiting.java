@@ -26,7 +26,7 @@ final class Waiting {
     }
 
     static <T> T forChange(CompletableFuture<T> future) {
-        return await(future, "the change may have happened or not", IndeterminateException::new);
+        return await(future, "the outcome of the change is unknown", IndeterminateException::new);
     }
 
     static HeldLock forLock(CompletableFuture<HeldLock> future) {

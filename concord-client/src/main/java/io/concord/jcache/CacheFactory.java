@@ -69,7 +69,7 @@ record CacheFactory(ConcordCacheManager manager, ManagerEnvironment environment,
                         ahead,
                         listeners,
                         beans,
-                        new CacheLifetime(
+                        new CacheLifeCycle(
                                 name,
                                 resources(
                                         beans,
@@ -98,7 +98,7 @@ record CacheFactory(ConcordCacheManager manager, ManagerEnvironment environment,
             open.beans().enableStatistics(configuration.isStatisticsEnabled());
             open.beans().enableManagement(configuration.isManagementEnabled());
         } catch (RuntimeException | Error e) {
-            open.lifetime().close();
+            open.lifeCycle().close();
             throw e;
         }
     }
@@ -110,9 +110,9 @@ record CacheFactory(ConcordCacheManager manager, ManagerEnvironment environment,
     private ExpiryPolicy policy(String name, CompleteConfiguration<?, ?> configuration) {
         var given =
                 Objects.requireNonNull(configuration.getExpiryPolicyFactory().create(), "expiry policy");
-        var lifetime = environment.lifetimes().get(name);
-        return lifetime != null && ExpiryRules.isUnset(given)
-                ? new ModifiedExpiryPolicy(new Duration(TimeUnit.MILLISECONDS, lifetime.toMillis()))
+        var ttl = environment.ttls().get(name);
+        return ttl != null && ExpiryRules.isUnset(given)
+                ? new ModifiedExpiryPolicy(new Duration(TimeUnit.MILLISECONDS, ttl.toMillis()))
                 : given;
     }
 

@@ -37,7 +37,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     /** Returns a call whose steps run on the threads of the cache manager. */
     private Call<K, V> background() {
-        open.lifetime().requireOpen();
+        open.lifeCycle().requireOpen();
         return new Call<>(open.wiring(), open.steps()::execute);
     }
 
@@ -73,7 +73,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     @Override
     public void registerCacheEntryListener(CacheEntryListenerConfiguration<K, V> configuration) {
-        open.lifetime().requireOpen();
+        open.lifeCycle().requireOpen();
         open.configuration().add(Objects.requireNonNull(configuration, "configuration"));
         try {
             open.listeners().register(configuration);
@@ -85,7 +85,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     @Override
     public void deregisterCacheEntryListener(CacheEntryListenerConfiguration<K, V> configuration) {
-        open.lifetime().requireOpen();
+        open.lifeCycle().requireOpen();
         open.configuration().remove(Objects.requireNonNull(configuration, "configuration"));
         open.listeners().deregister(configuration);
     }
@@ -93,12 +93,12 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public void close() {
         manager.forget(this);
-        open.lifetime().close();
+        open.lifeCycle().close();
     }
 
     @Override
     public boolean isClosed() {
-        return open.lifetime().isClosed();
+        return open.lifeCycle().isClosed();
     }
 
     @Override
@@ -178,7 +178,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     @Override
     public CompletionStage<Boolean> putIfAbsentOrUndecodableAsync(K key, V value, Set<String> tags) {
-        open.lifetime().requireOpen();
+        open.lifeCycle().requireOpen();
         var call = new Call<>(open.wiring().withUnreadableAsMiss(), open.steps()::execute);
         return new Conditions<>(call).putIfAbsent(key, value, Tags.of(tags));
     }

@@ -19,7 +19,7 @@ import java.util.Properties;
  * @param timeout the timeout of an operation
  * @param unreadableIsMiss whether a value that this version of the application cannot decode is treated as absent
  * @param near the settings of each cache's near cache
- * @param lifetimes the time to live of entries, by cache name, for caches without an expiry policy
+ * @param ttls the time to live of entries, by cache name, for caches without an expiry policy
  */
 record ManagerEnvironment(
         StoreConnection connection,
@@ -27,7 +27,7 @@ record ManagerEnvironment(
         boolean unreadableIsMiss,
         Codecs codecs,
         NearSettings near,
-        Map<String, Duration> lifetimes) {
+        Map<String, Duration> ttls) {
     /**
      * Opens an HTTP connection with the application's settings.
      *
@@ -55,6 +55,6 @@ record ManagerEnvironment(
                 values.undecodableIsMiss(),
                 new Codecs(key.classLoader(), serial),
                 settings.near(),
-                settings.lifetimes());
+                settings.ttls());
     }
 }

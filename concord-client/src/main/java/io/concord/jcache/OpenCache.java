@@ -15,5 +15,5 @@ record OpenCache<K, V>(
         AheadLoader<K, V> loader,
         Listeners<K, V> listeners,
         CacheBeans beans,
-        CacheLifetime lifetime,
+        CacheLifeCycle lifeCycle,
         Executor steps) {}

@@ -35,7 +35,7 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
 
     /** Starts an operation on this thread and waits for its result. */
     final <R> R await(Function<Call<K, V>, CompletionStage<R>> operation) {
-        open.lifetime().requireOpen();
+        open.lifeCycle().requireOpen();
         var caller = new CallerThread(open.steps());
         return caller.await(operation.apply(new Call<>(open.wiring(), caller)));
     }
@@ -58,7 +58,7 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
     @Override
     public void loadAll(
             Set<? extends K> keys, boolean replaceExistingValues, @Nullable CompletionListener completionListener) {
-        open.lifetime().requireOpen();
+        open.lifeCycle().requireOpen();
         open.wiring().arguments().keys(keys);
         open.loader().loadAll(keys, replaceExistingValues, completionListener);
     }
@@ -146,7 +146,7 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
 
     @Override
     public Iterator<Entry<K, V>> iterator() {
-        open.lifetime().requireOpen();
+        open.lifeCycle().requireOpen();
         return new CacheIterator<>(this);
     }
 }

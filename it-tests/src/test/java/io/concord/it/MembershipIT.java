@@ -115,7 +115,7 @@ class MembershipIT {
         assertThat(added.exitCode()).as(added.err()).isZero();
         assertThat(added.err())
                 .startsWith("member 'n4' has not joined: start it with the cluster's settings and certificates");
-        assertThat(added.out()).isEqualTo("member 'n4' has a vote\n");
+        assertThat(added.out()).isEqualTo("member 'n4' is a voter\n");
         awaitVoters(EVERYBODY);
     }
 

@@ -17,7 +17,7 @@ public final class FlawedCachingProvider extends ConcordCachingProvider {
                     sound.unreadableIsMiss(),
                     sound.codecs(),
                     sound.near(),
-                    sound.lifetimes());
+                    sound.ttls());
         });
     }
 }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "Checks that no line of a node's audit log was changed, removed or added, and names the lines that "
                     + "are wrong.",
             "The check cannot see that lines are missing at the end, that the oldest files are missing, or that "
-                    + "the log was written anew from some line on. To find that too, keep the hash that this command "
+                    + "the log was rewritten from some line on. To find that too, keep the hash that this command "
                     + "prints on another machine, and pass it to the next check."
         },
         exitCodeList = {

@@ -22,7 +22,7 @@ public final class ExitCodes {
     /** Nothing has happened; the same command may work later. */
     public static final int UNAVAILABLE = 5;
 
-    /** The outcome is unknown: it may have happened. */
+    /** The outcome of a change is unknown. */
     public static final int INDETERMINATE = 6;
 
     /** The entry, namespace, lease, member or write does not exist. */
@@ -35,7 +35,7 @@ public final class ExitCodes {
     public static final String USAGE_TEXT = "2:wrong usage";
     public static final String REFUSED_TEXT = "4:refused by the cluster";
     public static final String UNAVAILABLE_TEXT = "5:unavailable, nothing has happened";
-    public static final String INDETERMINATE_TEXT = "6:outcome unknown, it may have happened";
+    public static final String INDETERMINATE_TEXT = "6:the outcome of the change is unknown";
     public static final String NOT_FOUND_TEXT = "7:not found";
 
     private ExitCodes() {}

@@ -10,7 +10,7 @@ enum Check {
     LEADER,
     /** How many voters a member can reach. */
     QUORUM,
-    /** Whether a member has a vote. */
+    /** Whether a member is a voter. */
     VOTE,
     /** How many committed entries a member has not applied yet. */
     LAG,

@@ -93,7 +93,7 @@ final class ClusterChecks {
 
     private static Finding vote(Member member) {
         return member.voter()
-                ? Finding.ok(Check.VOTE, Subject.of(member.id()), Measure.words("has a vote"))
+                ? Finding.ok(Check.VOTE, Subject.of(member.id()), Measure.words("is a voter"))
                 : Finding.warning(
                         Check.VOTE,
                         Subject.of(member.id()),

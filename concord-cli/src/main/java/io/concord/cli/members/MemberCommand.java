@@ -53,7 +53,7 @@ public final class MemberCommand extends CommandGroup {
         int vote(RemoteCluster cluster, boolean voter) {
             new VoteChange(cluster, id, voter).carryOut();
             var words = voter
-                    ? "has a vote"
+                    ? "is a voter"
                     : "has no vote any more. Stop it; otherwise it stays in the cluster as a learner";
             return show(Json.createObjectBuilder().add("id", id).add("voter", voter), () -> member() + " " + words);
         }

@@ -15,7 +15,7 @@ import java.time.Instant;
  * still counts. For a removal, the leader's refusal of a second request shows it.
  *
  * @param id of the member
- * @param voter whether the member should have a vote
+ * @param voter whether the member should be a voter
  */
 record VoteChange(RemoteCluster cluster, String id, boolean voter) {
     /** Part of the leader's message if the member to remove is not a voter; it must match {@code MembershipChanges}. */

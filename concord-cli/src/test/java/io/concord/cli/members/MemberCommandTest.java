@@ -119,7 +119,7 @@ class MemberCommandTest {
                                 + " data directory",
                         "member 'n4' is 5000 entries behind",
                         "member 'n4' cannot get its vote yet: not now (conflict, 409)");
-        assertThat(nodes.out).hasToString("member 'n4' has a vote" + System.lineSeparator());
+        assertThat(nodes.out).hasToString("member 'n4' is a voter" + System.lineSeparator());
     }
 
     @Test

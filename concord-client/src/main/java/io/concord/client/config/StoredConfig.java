@@ -46,7 +46,7 @@ public final class StoredConfig implements AutoCloseable {
     private boolean observed;
 
     /** The state of {@link #stale} that the listeners know; null if the next check must notify them in any case. */
-    private @Nullable Boolean toldStale = false;
+    private @Nullable Boolean reportedStale = false;
 
     private StoredConfig(Concord concord, String prefix, Optional<SavedCopy> copy) {
         this.concord = concord;
@@ -92,7 +92,7 @@ public final class StoredConfig implements AutoCloseable {
                 throw new ConfigUnavailableException(problem + "; there is no saved copy of it", e);
             }
             stale = true;
-            toldStale = null;
+            reportedStale = null;
             LOG.log(Level.WARNING, problem + "; it begins with " + entries.size() + " saved entries");
         }
         checks.scheduleWithFixedDelay(this::check, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
@@ -166,7 +166,7 @@ public final class StoredConfig implements AutoCloseable {
         entries = Collections.unmodifiableMap(next);
         save(next);
         if (!changes.isEmpty()) {
-            tell(listener -> listener.changed(changes));
+            notifyListeners(listener -> listener.changed(changes));
         }
     }
 
@@ -200,8 +200,8 @@ public final class StoredConfig implements AutoCloseable {
         }
         boolean isStale = reason != null;
         stale = isStale;
-        if (!Boolean.valueOf(isStale).equals(toldStale)) {
-            toldStale = isStale;
+        if (!Boolean.valueOf(isStale).equals(reportedStale)) {
+            reportedStale = isStale;
             if (reason != null) {
                 LOG.log(
                         Level.WARNING,
@@ -209,11 +209,11 @@ public final class StoredConfig implements AutoCloseable {
             } else {
                 LOG.log(Level.INFO, "the configuration below '" + prefix + "' is up to date again");
             }
-            tell(listener -> listener.stale(isStale));
+            notifyListeners(listener -> listener.stale(isStale));
         }
     }
 
-    private void tell(Consumer<ConfigListener> news) {
+    private void notifyListeners(Consumer<ConfigListener> news) {
         for (var listener : listeners) {
             try {
                 news.accept(listener);

@@ -3,7 +3,7 @@ package io.concord.jcache.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that the outcome of a write is unknown: it may have happened or not. Either the deadline passed before an answer came,
+ * Signals that the outcome of a write is unknown. Either the deadline passed before an answer came,
  * or the waiting thread was interrupted. The message says which. After a deadline, it also names the endpoints that were tried
  * and why each did not answer.
  */

@@ -92,7 +92,7 @@ public final class CallerThread implements Caller {
             interrupted = true;
             return changing
                     ? new IndeterminateException(
-                            "the thread was interrupted while it waited for the cluster; a write may have happened or not",
+                            "the thread was interrupted while it waited for the cluster; the outcome of a write is unknown",
                             cause)
                     : new UnavailableException(
                             "the thread was interrupted while it waited for the cluster; nothing was changed", cause);

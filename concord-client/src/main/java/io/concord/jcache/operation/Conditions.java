@@ -93,10 +93,10 @@ public record Conditions<K, V>(Call<K, V> call) {
 
     private Decision<Replacement<V>> write(K key, V value, Content encoded, EntryState<V> state) {
         call.wiring().writer().write(key, value);
-        var lifetime = call.wiring().expiry().forWrite(state);
+        var expiry = call.wiring().expiry().forWrite(state);
         return new Decision<>(
-                Step.write(state, encoded, lifetime),
-                new Replacement<>(state, true, state.isPresent() || lifetime.isPresent()));
+                Step.write(state, encoded, expiry),
+                new Replacement<>(state, true, state.isPresent() || expiry.isPresent()));
     }
 
     /**

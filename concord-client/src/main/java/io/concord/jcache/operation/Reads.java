@@ -89,7 +89,7 @@ public record Reads<K, V>(Call<K, V> call) {
         var expiry = call.wiring().expiry();
         if (expiry.isFixed()) {
             return expiry.fixedForAccess()
-                    .map(lifetime -> call.access().getAndTouch(name, lifetime))
+                    .map(ttl -> call.access().getAndTouch(name, ttl))
                     .orElseGet(() -> call.access().look(name));
         }
         return call.access().get(name).thenCompose(state -> touched(name, state));
@@ -146,12 +146,12 @@ public record Reads<K, V>(Call<K, V> call) {
     /** Stores a loaded value, unless another client has stored one meanwhile; then completes with that one. */
     CompletionStage<Done<EntryState<V>>> keep(Key name, K key, EntryState<V> miss, V value) {
         var unstored = new EntryState<>(value, 0, 0);
-        var lifetime = call.wiring().expiry().forCreation();
-        if (lifetime.isEmpty()) {
+        var expiry = call.wiring().expiry().forCreation();
+        if (expiry.isEmpty()) {
             return CompletableFuture.completedFuture(Done.unchanged(unstored));
         }
         return call.access()
-                .put(name, call.encoded(name, key, value), miss.unchanged(), lifetime.get(), true)
+                .put(name, call.encoded(name, key, value), miss.unchanged(), expiry.get(), true)
                 .thenApply(written -> {
                     if (written.changed()) {
                         return new Done<>(

@@ -90,10 +90,10 @@ public record Writes<K, V>(Call<K, V> call) {
     private record Exchange<V>(EntryState<V> before, boolean stored) {}
 
     private Decision<Exchange<V>> decided(Encoded<K> entry, EntryState<V> state) {
-        var lifetime = call.wiring().expiry().forWrite(state);
+        var expiry = call.wiring().expiry().forWrite(state);
         return new Decision<>(
-                Step.write(state, entry.content(), lifetime),
-                new Exchange<>(state, state.isPresent() || lifetime.isPresent()));
+                Step.write(state, entry.content(), expiry),
+                new Exchange<>(state, state.isPresent() || expiry.isPresent()));
     }
 
     private Done<Boolean> counted(Done<Boolean> done, long since) {

@@ -103,9 +103,9 @@ public record Invocations<K, V>(Call<K, V> call) {
         // Before the writer, which must not store a value that the cache refuses.
         var value = call.encoded(name, entry.getKey(), entry.getValue());
         call.wiring().writer().write(entry.getKey(), entry.getValue());
-        var lifetime = call.wiring().expiry().forWrite(state);
+        var expiry = call.wiring().expiry().forWrite(state);
         return decision(
-                Step.write(state, value, lifetime), returned, state, state.isPresent() || lifetime.isPresent() ? 1 : 0);
+                Step.write(state, value, expiry), returned, state, state.isPresent() || expiry.isPresent() ? 1 : 0);
     }
 
     private static <T> Decision<Net<T>> decision(Step step, Returned<T> returned, EntryState<?> state, int puts) {

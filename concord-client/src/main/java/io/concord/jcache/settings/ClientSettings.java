@@ -18,7 +18,7 @@ import java.util.Properties;
  * @param near the settings of the near caches
  * @param proxy the HTTP proxy to the cluster; empty for a direct connection
  * @param standingConnection whether requests may go over a standing connection
- * @param lifetimes times to live for caches whose configuration does not set an expiry policy, by the names of the caches
+ * @param ttls times to live for caches whose configuration does not set an expiry policy, by the names of the caches
  */
 public record ClientSettings(
         ClusterAddress address,
@@ -29,7 +29,7 @@ public record ClientSettings(
         NearSettings near,
         Optional<InetSocketAddress> proxy,
         boolean standingConnection,
-        Map<String, Duration> lifetimes) {
+        Map<String, Duration> ttls) {
 
     /**
      * The URI of the default manager. It names no host: the address is the {@link ClientKey#ENDPOINTS} of the settings, or by

@@ -26,7 +26,7 @@ final class SettingSources {
     private static final String VARIABLE_PREFIX = "CONCORD_CLIENT_";
 
     /** The key of the setting for the time to live of one cache. */
-    private static final Pattern LIFETIME = Pattern.compile("concord\\.client\\.caches\\.(.+)\\.time-to-live");
+    private static final Pattern TTL = Pattern.compile("concord\\.client\\.caches\\.(.+)\\.time-to-live");
 
     private final Properties properties;
     private final Properties system;
@@ -115,18 +115,18 @@ final class SettingSources {
     }
 
     /** Returns the times to live that are set for single caches, by cache name. */
-    Map<String, Found> lifetimes() {
-        var lifetimes = new HashMap<String, Found>();
-        file.forEach((key, value) -> addLifetime(lifetimes, key, value, key + " in " + FILE));
-        system.forEach((key, value) -> addLifetime(lifetimes, key, value, "system property " + key));
-        properties.forEach((key, value) -> addLifetime(lifetimes, key, value, "property " + key));
-        return lifetimes;
+    Map<String, Found> ttls() {
+        var ttls = new HashMap<String, Found>();
+        file.forEach((key, value) -> addTtl(ttls, key, value, key + " in " + FILE));
+        system.forEach((key, value) -> addTtl(ttls, key, value, "system property " + key));
+        properties.forEach((key, value) -> addTtl(ttls, key, value, "property " + key));
+        return ttls;
     }
 
-    private static void addLifetime(Map<String, Found> lifetimes, Object key, Object value, String place) {
-        var lifetime = LIFETIME.matcher(key.toString());
-        if (lifetime.matches()) {
-            found(value, place).ifPresent(found -> lifetimes.put(lifetime.group(1), found));
+    private static void addTtl(Map<String, Found> ttls, Object key, Object value, String place) {
+        var ttl = TTL.matcher(key.toString());
+        if (ttl.matches()) {
+            found(value, place).ifPresent(found -> ttls.put(ttl.group(1), found));
         }
     }
 
@@ -171,7 +171,7 @@ final class SettingSources {
             if (name instanceof String text
                     && text.startsWith(prefix)
                     && !known.contains(text)
-                    && !LIFETIME.matcher(text).matches()) {
+                    && !TTL.matcher(text).matches()) {
                 unknown.add(text);
             }
         }

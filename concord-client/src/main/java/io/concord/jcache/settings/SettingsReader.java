@@ -33,7 +33,7 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
                 NearSettings.of(nearMode(), sources),
                 proxy(),
                 standingConnection(),
-                lifetimes());
+                ttls());
         if (!sources.problems().isEmpty()) {
             throw new IllegalSettingsException(sources.problems(), null);
         }
@@ -78,16 +78,16 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
         });
     }
 
-    private Map<String, Duration> lifetimes() {
-        var lifetimes = new HashMap<String, Duration>();
-        sources.lifetimes()
+    private Map<String, Duration> ttls() {
+        var ttls = new HashMap<String, Duration>();
+        sources.ttls()
                 .forEach((cache, found) -> Durations.parse(found.value().toString())
                         .filter(time -> !time.isNegative() && !time.isZero())
                         .ifPresentOrElse(
-                                lifetime -> lifetimes.put(cache, lifetime),
+                                ttl -> ttls.put(cache, ttl),
                                 () -> sources.report(
                                         found.place() + " is '" + found.value() + "'; " + Durations.EXAMPLES)));
-        return lifetimes;
+        return ttls;
     }
 
     /**
@@ -164,15 +164,14 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
                     + " or " + ValueSettings.MISS);
         }
         return new ValueSettings(
-                serialFilter(),
-                text(ClientKey.VALUE_FORMAT_PROVIDER, ""),
-                undecodable.equals(ValueSettings.MISS));
+                serialFilter(), text(ClientKey.VALUE_FORMAT_PROVIDER, ""), undecodable.equals(ValueSettings.MISS));
     }
 
     /** A property that begins with a semicolon adds to the filter of the other sources. Spring Boot's starter uses this. */
     private String serialFilter() {
         var filter = text(ClientKey.SERIAL_FILTER, "");
-        return filter.startsWith(";") && sources.property(ClientKey.SERIAL_FILTER).isPresent()
+        return filter.startsWith(";")
+                        && sources.property(ClientKey.SERIAL_FILTER).isPresent()
                 ? sources.ambient(ClientKey.SERIAL_FILTER)
                         .map(found -> found.value() + filter)
                         .orElse(filter.substring(1))

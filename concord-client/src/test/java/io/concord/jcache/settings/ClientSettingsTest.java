@@ -115,7 +115,7 @@ class ClientSettingsTest {
     void a_setting_can_give_a_single_cache_its_time_to_live() {
         file = "concord.client.caches.web.sessions.time-to-live=30m\nconcord.client.caches.users.time-to-live=1d";
         properties.setProperty("concord.client.caches.users.time-to-live", "2h");
-        assertThat(read(ClientSettings.DEFAULT_URI).lifetimes())
+        assertThat(read(ClientSettings.DEFAULT_URI).ttls())
                 .isEqualTo(Map.of("web.sessions", Duration.ofMinutes(30), "users", Duration.ofHours(2)));
 
         properties.setProperty("concord.client.caches.users.time-to-live", "0s");
@@ -152,7 +152,7 @@ class ClientSettingsTest {
         assertThat(host(ClientSettings.DEFAULT_URI)).isEqualTo("system");
         assertThat(host(NAMED)).isEqualTo("named");
         assertThat(read(NAMED).transport().timeout()).isEqualTo(Duration.ofMillis(4));
-        assertThat(read(NAMED).lifetimes()).isEqualTo(Map.of("users", Duration.ofMinutes(3)));
+        assertThat(read(NAMED).ttls()).isEqualTo(Map.of("users", Duration.ofMinutes(3)));
 
         properties.setProperty("concord.client.endpoints", "concord://property/");
         properties.put("concord.client.timeout-millis", 3);

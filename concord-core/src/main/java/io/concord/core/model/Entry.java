@@ -47,7 +47,7 @@ public record Entry(
         this(key, value, createRevision, revision, version, author, writtenMillis, lifetime, Tags.NONE);
     }
 
-    /** Returns a copy with another lifetime. The revision and the version stay the same. */
+    /** Returns a copy with another time to live. The revision and the version stay the same. */
     public Entry with(Lifetime other) {
         return new Entry(key, value, createRevision, revision, version, author, writtenMillis, other, tags);
     }

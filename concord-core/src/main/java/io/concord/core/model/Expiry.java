@@ -15,13 +15,13 @@ public sealed interface Expiry {
         return Never.INSTANCE;
     }
 
-    /** Returns the expiry that keeps the lifetime of an existing entry. A new entry gets the default of the namespace. */
+    /** Returns the expiry that keeps the time to live of an existing entry. A new entry gets the default of the namespace. */
     static Expiry kept() {
         return Kept.OR_BY_DEFAULT;
     }
 
     /**
-     * Returns the expiry that keeps the lifetime of an existing entry. A new entry gets {@code otherwise}, which must not be such
+     * Returns the expiry that keeps the time to live of an existing entry. A new entry gets {@code otherwise}, which must not be such
      * an expiry itself.
      */
     static Expiry keptOr(Expiry otherwise) {
@@ -89,7 +89,7 @@ public sealed interface Expiry {
         }
     }
 
-    /** The lifetime of a lease, which must exist. */
+    /** The time to live of a lease, which must exist. */
     record WithLease(long leaseId) implements Expiry {
         public WithLease {
             if (leaseId < 1) {

@@ -12,7 +12,7 @@ public record Lifetime(long deadlineMillis, long leaseId) {
 
     public Lifetime {
         if (deadlineMillis < 1 || leaseId < 0 || (leaseId > 0 && deadlineMillis != NEVER)) {
-            throw new InvalidValueException("lifetime has the deadline " + deadlineMillis + " and the lease " + leaseId
+            throw new InvalidValueException("an entry has the deadline " + deadlineMillis + " and the lease " + leaseId
                     + "; the deadline must be at least 1, the lease id at least 0, and only one of them may be set");
         }
     }

@@ -11,7 +11,7 @@ import org.springframework.context.ApplicationContext;
 
 /**
  * Passes changed properties on to the beans, as a refresh of Spring Cloud Context does: it binds {@code @ConfigurationProperties}
- * again, and creates the beans with {@code @RefreshScope} anew.
+ * again, and recreates the beans with {@code @RefreshScope}.
  */
 record ConfigRefresh(
         ApplicationContext context,

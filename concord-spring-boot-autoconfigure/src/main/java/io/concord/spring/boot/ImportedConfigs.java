@@ -54,16 +54,16 @@ final class ImportedConfigs implements AutoCloseable {
     private synchronized void add(List<ConfigChange> changes) {
         // The names of properties do not have the profile.
         changes.forEach(change -> changed.add(change.name().replaceFirst("^%[^.]*\\.", "")));
-        tell();
+        notifyListeners();
     }
 
     /** Tells a follower the names of changed properties, also of those that have changed until now. */
     synchronized void follow(Consumer<Set<String>> refresh) {
         follower = refresh;
-        tell();
+        notifyListeners();
     }
 
-    private void tell() {
+    private void notifyListeners() {
         if (follower != null && !changed.isEmpty()) {
             var names = Set.copyOf(changed);
             changed.clear();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The status of a member after its last step, for other threads.
  *
  * @param leader id of the leader, which may be this member; null if it knows none
- * @param voter whether the member has a vote
+ * @param voter whether the member is a voter
  * @param commitIndex highest index that the member knows to be committed
  * @param leaderCommitIndex newest index that the leader reported as committed in the whole cluster; -1 until it has reported one
  * @param appliedIndex highest index that the member has applied

@@ -88,7 +88,7 @@ final class SnapshotTransfers {
 
     /**
      * Stores a piece. After the last piece, the snapshot is installed in the storage. After a failure, pieces are ignored for a
-     * while. The leader repeats them, and the next one begins the transfer anew.
+     * while. The leader repeats them, and the next one restarts the transfer.
      */
     boolean onChunk(Envelope envelope, Message.SnapshotChunk chunk, long now) {
         if (chunk.index() <= consensus.commitIndex()) {

@@ -45,7 +45,7 @@ public final class EntryJson {
                 .add("version", entry.version())
                 .add("author", entry.author().subject())
                 .add("lastModified", Instant.ofEpochMilli(entry.writtenMillis()).toString());
-        addLifetime(object, entry);
+        addExpiry(object, entry);
         if (!entry.tags().isEmpty()) {
             object.add("tags", Json.createArrayBuilder(entry.tags().texts()));
         }
@@ -53,7 +53,7 @@ public final class EntryJson {
     }
 
     /** Adds when the entry expires, or the lease with which it does; nothing if it has neither. */
-    public JsonObjectBuilder addLifetime(JsonObjectBuilder object, Entry entry) {
+    public JsonObjectBuilder addExpiry(JsonObjectBuilder object, Entry entry) {
         var lifetime = entry.lifetime();
         if (lifetime.hasDeadline()) {
             object.add("expires", store.timeOf(lifetime.deadlineMillis()).toString());

@@ -55,7 +55,7 @@ record QueueJson(EntryJson entries) {
         var place = Json.createObjectBuilder()
                 .add("owner", entry.author().subject())
                 .add("since", Instant.ofEpochMilli(entry.writtenMillis()).toString());
-        entries.addLifetime(place, entry);
+        entries.addExpiry(place, entry);
         if (queue.isShared(entry)) {
             place.add("shared", true);
         }

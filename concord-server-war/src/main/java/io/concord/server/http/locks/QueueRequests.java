@@ -136,8 +136,8 @@ public final class QueueRequests {
     }
 
     /** Writes the JSON itself: to find the provider of a {@code JsonObjectBuilder} takes as long as half of the request. */
-    private static String held(LockName name, long token, String lifetime) {
-        return "{\"token\":" + token + ",\"fence\":\"" + name.fence(token) + "\"," + lifetime + "}";
+    private static String held(LockName name, long token, String expiry) {
+        return "{\"token\":" + token + ",\"fence\":\"" + name.fence(token) + "\"," + expiry + "}";
     }
 
     CompletionStage<Reply> release(LockName name, Query query, WriteContext write) {

@@ -189,7 +189,7 @@ public class ServiceResource extends StoreResource {
                             .add("id", name[1])
                             .addAll(Json.createObjectBuilder((JsonObject) value))
                             .add("healthy", isRenewed(entry));
-                    return entries.addLifetime(instance, entry).build();
+                    return entries.addExpiry(instance, entry).build();
                 });
     }
 }

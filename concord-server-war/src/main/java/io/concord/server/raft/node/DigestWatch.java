@@ -37,7 +37,7 @@ final class DigestWatch {
      * Creates a watch that knows no digests yet.
      *
      * @param majority returns how many voters must agree for their digest to count as right
-     * @param isVoter returns whether a member has a vote; the digest of a learner does not count, because its state is a copy
+     * @param isVoter returns whether a member is a voter; the digest of a learner does not count, because its state is a copy
      * @param report sends this member's newest checkpoint to the others; runs before the comparison, which may stop this member
      * @param onDiverged called, perhaps repeatedly, if this member's state is the wrong one
      */

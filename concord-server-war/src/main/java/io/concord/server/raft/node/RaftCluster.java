@@ -122,7 +122,7 @@ final class RaftCluster implements Cluster, Quorum {
         return replica.get().undecidedEntries();
     }
 
-    /** Returns whether a member has a vote. False for a learner, and for a voter that has lost its disk. */
+    /** Returns whether a member is a voter. False for a learner, and for a voter that has lost its disk. */
     boolean isVoter(String id) {
         return status().members().stream()
                 .anyMatch(member -> member.voter() && member.id().equals(id));

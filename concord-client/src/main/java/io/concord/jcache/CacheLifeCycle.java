@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The state of a cache, open or closed, and the resources to release when it closes. */
-final class CacheLifetime {
-    private static final System.Logger LOG = System.getLogger(CacheLifetime.class.getName());
+final class CacheLifeCycle {
+    private static final System.Logger LOG = System.getLogger(CacheLifeCycle.class.getName());
 
     private final String name;
     private final List<AutoCloseable> resources;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** @param resources are released in this order */
-    CacheLifetime(String name, List<AutoCloseable> resources) {
+    CacheLifeCycle(String name, List<AutoCloseable> resources) {
         this.name = name;
         this.resources = List.copyOf(resources);
     }
