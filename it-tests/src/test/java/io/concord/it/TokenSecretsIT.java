@@ -45,8 +45,8 @@ class TokenSecretsIT {
     @BeforeAll
     static void start() throws IOException {
         var key = Base64.getMimeEncoder().encodeToString(ES256.getPublic().getEncoded());
-        // As an editor on Windows saves it.
-        Files.writeString(ES256_KEY, "\ufeff-----BEGIN PUBLIC KEY-----\r\n" + key + "\r\n-----END PUBLIC KEY-----\r\n");
+        // With the line ends of Windows.
+        Files.writeString(ES256_KEY, "-----BEGIN PUBLIC KEY-----\r\n" + key + "\r\n-----END PUBLIC KEY-----\r\n");
         CLUSTER.startAllAndAwaitReady(Clusters.START_TIMEOUT);
     }
 

@@ -2,10 +2,12 @@ package io.concord.server.config;
 
 import io.concord.core.format.SavedText;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,8 +20,8 @@ final class AccessReader {
     private static final String PUBLIC_KEY_ALGORITHM = "mp.jwt.verify.publickey.algorithm";
     private static final List<String> NEEDED = List.of(ISSUER, AUDIENCES);
     private static final String RESERVED = "urn:concord:";
-    private static final List<String> KEY_LOCATIONS =
-            List.of("mp.jwt.verify.publickey.location", "mp.jwt.verify.publickey");
+    private static final String KEY_LOCATION = "mp.jwt.verify.publickey.location";
+    private static final List<String> KEY_LOCATIONS = List.of(KEY_LOCATION, "mp.jwt.verify.publickey");
 
     /** Minimum length of the tokens secret: 24 random bytes in Base64. */
     private static final int SECRET_CHARACTERS_MIN = 32;
@@ -87,11 +89,30 @@ final class AccessReader {
         if (KEY_LOCATIONS.stream().allMatch(key -> values.optional(key).isEmpty())) {
             values.problems().add(String.join(" or ", KEY_LOCATIONS) + " is not set; it is needed to verify tokens");
         }
+        values.optional(KEY_LOCATION)
+                .filter(AccessReader::hasByteOrderMark)
+                .ifPresent(
+                        location -> values.problems()
+                                .add(
+                                        KEY_LOCATION + " is '" + location
+                                                + "', which begins with a byte-order mark; Open Liberty"
+                                                + " would refuse every token of the provider. Save the file as UTF-8 without the mark"));
         values.optional(ISSUER)
                 .filter(issuer -> issuer.startsWith(RESERVED))
                 .ifPresent(issuer -> values.problems()
                         .add(ISSUER + " is '" + issuer + "'; the prefix " + RESERVED
                                 + " is reserved for Concord; use the issuer name of the identity provider"));
+    }
+
+    /** Returns false for a location that is no readable file, such as a URL of the provider. */
+    private static boolean hasByteOrderMark(String location) {
+        try {
+            var file = location.startsWith("file:") ? Path.of(URI.create(location)) : Path.of(location);
+            var bytes = Files.readAllBytes(file);
+            return !Arrays.equals(bytes, SavedText.unmarked(bytes));
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /** Reads the secret. Problem messages never contain any of it. */

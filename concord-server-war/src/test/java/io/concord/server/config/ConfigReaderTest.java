@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.concord.server.audit.AuditKind;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -52,6 +54,23 @@ class ConfigReaderTest {
         assertThat(config.bootstrap()).isFalse();
         assertThat(config.tls()).isEmpty();
         assertThat(config.raft().electionTimeout()).isEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void a_public_key_with_a_byte_order_mark_is_refused(@TempDir Path directory) throws IOException {
+        var pem = "-----BEGIN PUBLIC KEY-----\r\nAAAA\r\n-----END PUBLIC KEY-----\r\n";
+        var file = Files.writeString(directory.resolve("public key.pem"), pem);
+        for (var location : List.of(file.toUri().toString(), file.toString())) {
+            properties.put("mp.jwt.verify.publickey.location", location);
+            Files.writeString(file, pem);
+            assertThat(read().access().enabled()).isTrue();
+
+            for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+                Files.writeString(file, "\ufeff" + pem, charset);
+                assertThatThrownBy(this::read)
+                        .hasMessageContaining("'" + location + "', which begins with a byte-order mark");
+            }
+        }
     }
 
     @Test
