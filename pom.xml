@@ -671,7 +671,7 @@
         <jacoco.skip>true</jacoco.skip>
         <random.seed>${maven.build.timestamp}</random.seed>
         <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
-        <slice.minutes>4</slice.minutes>
+        <slice.minutes>8</slice.minutes>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
         <!-- Enough cases to contain every kind of decision with any seed. -->
         <access.triples>30000</access.triples>
