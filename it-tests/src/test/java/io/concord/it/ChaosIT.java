@@ -35,9 +35,6 @@ class ChaosIT {
     /** Far longer than a failover or the start of a node takes on a busy machine. */
     private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Longer than three nodes take to start on a busy machine. */
-    private static final Duration HEAL_TIMEOUT = Duration.ofSeconds(90);
-
     /** The number of acknowledged writes to wait for before, during and after a fault. */
     private static final int ACKS_EACH_PHASE = 60;
 
@@ -134,7 +131,7 @@ class ChaosIT {
 
     private void heal(Fault fault, ChaosCluster chaos) {
         try {
-            chaos.heal(HEAL_TIMEOUT);
+            chaos.heal(Clusters.START_TIMEOUT);
         } catch (CommandFailure e) {
             stalls.add("healing of " + fault + ": " + e.getMessage());
             chaos.restart();
