@@ -73,6 +73,12 @@ final class ClientThreads implements AutoCloseable {
         return watchers.newThread(task);
     }
 
+    /** Returns an executor that starts a new thread for each task of the {@link Tunnel}, which limits their number. */
+    Executor tunnels() {
+        var factory = named("tunnel");
+        return task -> factory.newThread(task).start();
+    }
+
     /** Ends the threads when they have no more work. Does not wait for them. */
     @Override
     public void close() {

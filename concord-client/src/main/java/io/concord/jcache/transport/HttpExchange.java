@@ -6,8 +6,6 @@ import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.client.TransportFailure;
 import io.concord.jcache.settings.TransportSettings;
-import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -41,29 +39,22 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     private final Timer timer;
     private final Executor aside;
-    private final HostNames names;
-    private final Optional<String> proxyHost;
+    private final Routing routing;
     private final Map<Object, Runnable> underWay = new ConcurrentHashMap<>();
     private final Set<String> answering = ConcurrentHashMap.newKeySet();
     private final ClientEnd end;
     private volatile @Nullable HttpClient client;
 
-    HttpExchange(
-            TransportSettings settings,
-            Optional<SSLContext> tls,
-            Optional<InetSocketAddress> proxy,
-            ClientThreads threads) {
+    HttpExchange(TransportSettings settings, Optional<SSLContext> tls, Routing routing, ClientThreads threads) {
         this.timer = threads.timer();
         this.aside = threads.callbacks();
-        this.names = new HostNames(threads.callbacks());
-        this.proxyHost = proxy.map(InetSocketAddress::getHostString);
+        this.routing = routing;
         this.end = new ClientEnd(threads.callbacks());
         var builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(settings.connectTimeout())
-                // The JVM's default selector would send the cluster's traffic, and the token, to the web proxy.
-                .proxy(proxy.map(ProxySelector::of).orElse(HttpClient.Builder.NO_PROXY))
+                .proxy(routing)
                 .executor(end);
         tls.ifPresent(builder::sslContext);
         this.client = builder.build();
@@ -150,6 +141,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
         if (ended != null) {
             end.of(ended);
         }
+        routing.close();
     }
 
     private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request, long timeoutNanos, long answerBytesMax) {
@@ -170,9 +162,9 @@ final class HttpExchange implements Exchange, AutoCloseable {
         return answered;
     }
 
-    /** Completes when the JVM knows the address that a request goes to. */
+    /** Completes when the address that a request goes to is known. */
     CompletableFuture<Void> lookUp(HttpRequest request) {
-        return names.lookUp(proxyHost.orElse(request.uri().getHost()));
+        return routing.lookUp(request.uri());
     }
 
     /**

@@ -6,6 +6,7 @@ import io.concord.core.operation.Reply;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.jcache.settings.ClientSettings;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +41,6 @@ public final class HttpStoreConnection implements StoreConnection {
     private HttpStoreConnection(ClientSettings settings, Function<Failure, ? extends RuntimeException> exceptions) {
         var tls = Tls.context(settings.tls());
         threads = new ClientThreads();
-        http = new HttpExchange(settings.transport(), tls, settings.proxy(), threads);
         environment = new TransportEnvironment(
                 System::nanoTime,
                 threads.timer(),
@@ -48,13 +48,15 @@ public final class HttpStoreConnection implements StoreConnection {
                 threads.workers(),
                 threads.callbacks(),
                 exceptions);
+        uris = settings.address().endpoints();
+        var routing = new Routing(uris, settings.proxy(), InetAddress::getByName, environment, threads.tunnels());
+        http = new HttpExchange(settings.transport(), tls, routing, threads);
         standing = settings.standingConnection()
                 ? Optional.of(new StandingExchange(
                         http, threads, environment, settings.transport().connectTimeout()))
                 : Optional.empty();
         Exchange exchange = standing.isPresent() ? standing.get() : http;
         tokens = TokenSource.of(settings.token(), threads.callbacks(), System::nanoTime);
-        uris = settings.address().endpoints();
         var endpoints = new Endpoints(
                 uris,
                 settings.transport().requestsInFlightMax(),

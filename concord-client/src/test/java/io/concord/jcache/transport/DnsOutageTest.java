@@ -11,15 +11,16 @@ import io.concord.core.protocol.Routes;
 import io.concord.jcache.operation.Exceptions;
 import io.concord.jcache.settings.ClientSettings;
 import io.concord.jcache.settings.ClusterAddress;
+import io.concord.jcache.settings.TlsSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A client whose connection stands does not notice that DNS fails, or that it stops answering. Runs in a JVM that finds host names
+ * A connected client does not notice that DNS fails, or that it stops answering. Runs in a JVM that finds host names
  * in a file, which is then removed, and replaced by a pipe without a writer.
  */
 @Tag("long")
@@ -37,19 +38,13 @@ class DnsOutageTest {
     /** Longer than the pause between two requests for the status of an endpoint, which need DNS. */
     private static final Duration OUTAGE = Duration.ofSeconds(6);
 
-    /** More than the client has threads. */
-    private static final int LISTS = 300;
+    private static final int LISTS = 10;
 
     private static final long TIMEOUT_SECONDS = 120;
 
-    /**
-     * Without a standing connection, the JVM must remember addresses, as the manual says.
-     *
-     * @param ttlSeconds how long it does
-     */
     @ParameterizedTest
-    @CsvSource({"true, 0", "false, 600"})
-    void operations_succeed_while_dns_does_not_answer(boolean standing, int ttlSeconds, @TempDir Path directory)
+    @CsvSource({"true, http", "false, https", "true, https"})
+    void operations_succeed_while_dns_does_not_answer(boolean standing, String scheme, @TempDir Path directory)
             throws Exception {
         var hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 one.test\n127.0.0.1 other.test\n");
         var output = directory.resolve("output");
@@ -57,12 +52,14 @@ class DnsOutageTest {
         var process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Djdk.net.hosts.file=" + hosts,
-                        "-Dsun.net.inetaddr.ttl=" + ttlSeconds,
+                        "-Dsun.net.inetaddr.ttl=0",
+                        "-Dsun.net.inetaddr.negative.ttl=0",
                         "-cp",
                         System.getProperty("java.class.path"),
                         DnsOutageTest.class.getName(),
                         hosts.toString(),
-                        Boolean.toString(standing))
+                        Boolean.toString(standing),
+                        scheme)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -85,11 +82,11 @@ class DnsOutageTest {
         }
     }
 
-    /** @param arguments the file with the host names, and whether the client has a standing connection */
+    /** @param arguments the file with the host names, whether the client has a standing connection, and the scheme */
     public static void main(String[] arguments) {
         int status = 1;
         try {
-            run(Path.of(arguments[0]), Boolean.parseBoolean(arguments[1]));
+            run(Path.of(arguments[0]), Boolean.parseBoolean(arguments[1]), arguments[2]);
             status = 0;
         } catch (Exception | AssertionError e) {
             e.printStackTrace(System.out);
@@ -99,48 +96,55 @@ class DnsOutageTest {
         }
     }
 
-    private static void run(Path hosts, boolean standing) throws Exception {
-        var server = SocketServer.start(new FakeStore());
+    private static void run(Path hosts, boolean standing, String scheme) throws Exception {
+        var certificates = TestCertificates.make(hosts.resolveSibling(""), "dns:one.test,dns:other.test");
+        var server = scheme.equals("https")
+                ? SocketServer.startTls(new FakeStore(), certificates.serverContext())
+                : SocketServer.start(new FakeStore());
         int port = server.address().endpoints().get(0).getPort();
         var address = new ClusterAddress(Stream.of("one.test", "other.test")
-                .map(host -> URI.create("http://" + host + ":" + port))
+                .map(host -> URI.create(scheme + "://" + host + ":" + port))
                 .toList());
-        var client = HttpStoreConnection.open(settings(address, standing), Exceptions::of);
+        var trust = new TlsSettings.Store(certificates.pem(), TlsSettings.PEM, Optional.empty());
+        var client = HttpStoreConnection.open(
+                settings(address, new TlsSettings(Optional.of(trust), Optional.empty()), standing), Exceptions::of);
         do {
             increment(client);
         } while (standing && server.byConnection() == 0);
 
         Files.delete(hosts);
-        incrementDuringOutage(client, standing);
+        useDuringOutage(client, port);
         assertThat(new ProcessBuilder(List.of("mkfifo", hosts.toString()))
                         .start()
                         .waitFor())
                 .isZero();
-        incrementDuringOutage(client, standing);
-    }
+        useDuringOutage(client, port);
 
-    /** @param withLists whether to send lists, too, which always go by HTTP, and wait for DNS until they fail */
-    private static void incrementDuringOutage(HttpStoreConnection client, boolean withLists)
-            throws InterruptedException {
-        var lists = new ArrayList<CompletableFuture<String>>();
-        for (int i = 0; withLists && i < LISTS; i++) {
-            lists.add(client.send(Request.get("a list", Routes.KV)));
-        }
-        for (long end = System.nanoTime() + OUTAGE.toNanos(); System.nanoTime() - end < 0; Thread.sleep(10)) {
+        int before = server.byConnection();
+        server.hangUp();
+        do {
             increment(client);
-            if (withLists) {
-                lists.add(client.send(Request.get("a list", Routes.KV)));
-            }
-        }
-        assertThat(lists).noneMatch(list -> list.isDone() && !list.isCompletedExceptionally());
+        } while (standing && server.byConnection() == before);
     }
 
-    private static ClientSettings settings(ClusterAddress address, boolean standing) {
+    /** Sends operations, which take the standing connection if there is one, and lists, which always go by HTTP. */
+    private static void useDuringOutage(HttpStoreConnection client, int port) {
+        for (long end = System.nanoTime() + OUTAGE.toNanos(); System.nanoTime() - end < 0; ) {
+            var lists = Stream.generate(() -> client.send(Request.get("a list", Routes.KV)))
+                    .limit(LISTS)
+                    .toList();
+            increment(client);
+            assertThat(lists.stream().map(CompletableFuture::join))
+                    .allMatch(host -> host.matches("\"(one|other)\\.test:" + port + "\""));
+        }
+    }
+
+    private static ClientSettings settings(ClusterAddress address, TlsSettings tls, boolean standing) {
         var plain = ClientSettings.of(address);
         return new ClientSettings(
                 plain.address(),
                 plain.token(),
-                plain.tls(),
+                tls,
                 plain.transport(),
                 plain.values(),
                 plain.near(),

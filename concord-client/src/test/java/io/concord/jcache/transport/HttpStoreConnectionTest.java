@@ -25,6 +25,7 @@ import io.concord.jcache.settings.TlsSettings;
 import io.concord.jcache.settings.TokenOrigin;
 import io.concord.jcache.settings.TransportSettings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -224,8 +225,10 @@ class HttpStoreConnectionTest {
     void plain_http_to_a_port_with_tls_sends_nothing_and_the_failure_says_so() throws Exception {
         var server = tlsServer(TestCertificates.make(directory, "ip:127.0.0.1"));
         var threads = opened(new ClientThreads());
-        var exchange =
-                opened(new HttpExchange(TransportSettings.STANDARD, Optional.empty(), Optional.empty(), threads));
+        var environment = new TransportEnvironment(
+                System::nanoTime, threads.timer(), () -> 0.5, threads.workers(), threads.callbacks(), Exceptions::of);
+        var routing = new Routing(List.of(), Optional.empty(), InetAddress::getByName, environment, threads.tunnels());
+        var exchange = opened(new HttpExchange(TransportSettings.STANDARD, Optional.empty(), routing, threads));
         var post = new Exchange.Post(new byte[1], TIMEOUT.toNanos(), 1_000);
 
         var answer = exchange.post(URI.create("http://127.0.0.1:" + server.port()), Optional.empty(), post);

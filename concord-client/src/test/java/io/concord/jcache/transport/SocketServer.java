@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node that serves a store by HTTP and over standing connections, on one port as a real one. It answers each request for a lock
- * with the way on which the request came.
+ * with the way on which the request came, and each list with its {@code Host} header.
  */
 final class SocketServer implements AutoCloseable {
     private static final int BINARY = 2;
@@ -180,10 +180,18 @@ final class SocketServer implements AutoCloseable {
                     return;
                 }
                 var body = in.readNBytes(Integer.parseInt(head.getOrDefault("content-length", "0")));
-                if (head.getOrDefault("", "").startsWith("POST " + Routes.BATCH)) {
+                // Like a real server, it also takes the form for proxies, and finds its own name in the header.
+                var line = head.getOrDefault("", "").replace(" http://" + head.get("host") + "/", " /");
+                if (line.startsWith("GET " + Routes.KV)) {
+                    respond(
+                            out,
+                            200,
+                            "application/json",
+                            ('"' + head.get("host") + '"').getBytes(StandardCharsets.US_ASCII));
+                } else if (line.startsWith("POST " + Routes.BATCH)) {
                     byHttp.incrementAndGet();
                     respond(out, 200, BatchCodec.MEDIA_TYPE, carryOut(body));
-                } else if (head.getOrDefault("", "").startsWith("POST ")) {
+                } else if (line.startsWith("POST ")) {
                     respond(out, 200, "application/json", "\"http\"".getBytes(StandardCharsets.US_ASCII));
                 } else {
                     respond(out, 404, "application/problem+json", "{}".getBytes(StandardCharsets.US_ASCII));

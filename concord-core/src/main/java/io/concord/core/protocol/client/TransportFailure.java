@@ -22,6 +22,7 @@ public enum TransportFailure {
     UNKNOWN_NAME(false, "its host name cannot be resolved"),
     NOT_CONNECTED(false, "no connection: the machine is down, or a firewall drops the packets"),
     NOT_LISTENING(false, "no server listens at this address"),
+    NOT_TUNNELLED(false, "no connection: the proxy, or the last address of the host name, does not lead to a server"),
     NOT_ANSWERED(true, "it accepts connections but does not answer"),
     NOT_ENCRYPTED(false, "it does not use TLS; try http:// instead of https://"),
     ENCRYPTED(false, "it requires TLS; use https:// instead of http://"),
@@ -62,6 +63,10 @@ public enum TransportFailure {
         if (has(failure, ConnectException.class)) {
             return NOT_LISTENING;
         }
+        // The JDK reports only in its message that a proxy has refused CONNECT.
+        if (messageContains(failure, "tunnel failed")) {
+            return NOT_TUNNELLED;
+        }
         if (has(failure, HttpTimeoutException.class) || has(failure, CancellationException.class)) {
             return NOT_ANSWERED;
         }
@@ -80,7 +85,7 @@ public enum TransportFailure {
     /** Describes the failure for people, with details from the exception where they help. */
     public String text(Throwable failure) {
         return switch (this) {
-            case NOT_SENT, CERTIFICATE_OF_ANOTHER_NAME, CERTIFICATE_UNTRUSTED, NOT_AGREED, BROKEN ->
+            case NOT_SENT, NOT_TUNNELLED, CERTIFICATE_OF_ANOTHER_NAME, CERTIFICATE_UNTRUSTED, NOT_AGREED, BROKEN ->
                 text + detail(failure);
             default -> text;
         };

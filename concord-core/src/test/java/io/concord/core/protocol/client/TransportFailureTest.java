@@ -30,6 +30,7 @@ class TransportFailureTest {
                         "NOT_CONNECTED",
                         false),
                 arguments(new ConnectException("Connection refused"), "NOT_LISTENING", false),
+                arguments(new IOException("Tunnel failed, got: 502"), "NOT_TUNNELLED", false),
                 arguments(new HttpTimeoutException("request timed out"), "NOT_ANSWERED", true),
                 arguments(new IllegalArgumentException("unsupported URI"), "NOT_SENT", false),
                 arguments(new NumberFormatException("For input string: \"x\""), "BROKEN", true),
