@@ -6,20 +6,25 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import io.concord.spring.shop.Catalogue;
+import io.concord.spring.shop.Catalogue.Everything;
 import io.concord.spring.shop.Catalogue.Filter;
 import io.concord.spring.shop.Catalogue.Language;
 import io.concord.spring.shop.Catalogue.Product;
+import io.concord.spring.shop.Catalogue.Query;
 import io.concord.spring.shop.SoldOut;
 import java.io.File;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.GregorianCalendar;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -28,10 +33,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.DataFormatException;
 import kotlin.Pair;
@@ -117,6 +124,41 @@ class SignaturesTest {
                         c -> c.byProduct(new Product("tea", List.of("leaf")), Instant.EPOCH),
                         c -> c.byProduct(new Product("tea", new ArrayList<>(List.of("leaf"))), Instant.ofEpochMilli(0)),
                         c -> c.byProduct(new Product("tea", List.of()), Instant.EPOCH)),
+                row(
+                        "a class with equals that is not Serializable",
+                        c -> c.byAnything(new Query("tea", 1, 2)),
+                        c -> c.byAnything(new Query("tea", 2, 1)),
+                        c -> c.byAnything(new Query("tea", 1))),
+                row(
+                        "such a class, int",
+                        c -> c.byAnything(new Query("tea"), 1),
+                        c -> c.byAnything(new Query("tea"), 1),
+                        c -> c.byAnything(new Query("coffee"), 1)),
+                row(
+                        "a constant without equals, int",
+                        c -> c.byAnything(Everything.INSTANCE, 1),
+                        c -> c.byAnything(Everything.INSTANCE, 1),
+                        c -> c.byAnything(Everything.INSTANCE, 2)),
+                row(
+                        "Charset, int",
+                        c -> c.byAnything(StandardCharsets.UTF_8, 1),
+                        c -> c.byAnything(Charset.forName("utf8"), 1),
+                        c -> c.byAnything(StandardCharsets.UTF_16, 1)),
+                row(
+                        "TimeZone, int",
+                        c -> c.byAnything(TimeZone.getTimeZone("Asia/Tokyo"), 1),
+                        c -> c.byAnything(TimeZone.getTimeZone("Asia/Tokyo"), 1),
+                        c -> c.byAnything(TimeZone.getTimeZone("UTC"), 1)),
+                row(
+                        "Calendar, int",
+                        c -> c.byAnything(new GregorianCalendar(2026, 0, 32), 1),
+                        c -> c.byAnything(new GregorianCalendar(2026, 1, 1), 1),
+                        c -> c.byAnything(new GregorianCalendar(2026, 1, 2), 1)),
+                row(
+                        "a list of 20,000 ids",
+                        c -> c.byIds(LongStream.range(0, 20_000).boxed().toList(), "de"),
+                        c -> c.byIds(LongStream.range(0, 20_000).boxed().toList(), "de"),
+                        c -> c.byIds(LongStream.range(1, 20_000).boxed().toList(), "de")),
                 row(
                         "a list of records",
                         c -> c.byFilters(List.of(new Filter("red", List.of(1)))),

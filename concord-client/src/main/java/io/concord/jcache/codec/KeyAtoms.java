@@ -2,14 +2,22 @@ package io.concord.jcache.codec;
 
 import java.io.File;
 import java.net.InetAddress;
+import java.net.MalformedURLException;
+import java.net.URL;
 import java.net.UnknownHostException;
+import java.nio.charset.Charset;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.GregorianCalendar;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +34,10 @@ final class KeyAtoms {
             new Atom<>('F', File.class, LONG, File::getPath, File::new),
             new Atom<>('K', Path.class, LONG, Path::toString, Path::of),
             new Atom<>('I', InetAddress.class, SHORT, KeyAtoms::text, KeyAtoms::address),
+            new Atom<>('B', URL.class, LONG, KeyAtoms::text, KeyAtoms::url),
+            new Atom<>('E', Charset.class, SHORT, Charset::name, Charset::forName),
+            new Atom<>('W', TimeZone.class, SHORT, TimeZone::getID, TimeZone::getTimeZone),
+            new Atom<>('t', GregorianCalendar.class, SHORT, KeyAtoms::text, KeyAtoms::calendar),
             new Atom<>(
                     'Q',
                     OptionalInt.class,
@@ -47,7 +59,7 @@ final class KeyAtoms {
 
     private KeyAtoms() {}
 
-    /** Returns the atom for this value; null if its class has none, or if the text of a path does not identify it. */
+    /** Returns the atom for this value; null if its class has none, or if its text does not identify it. */
     static @Nullable Atom<?> of(Object value) {
         if (value instanceof Path path && path.getFileSystem() != FileSystems.getDefault()) {
             return null;
@@ -57,6 +69,9 @@ final class KeyAtoms {
         }
         return ALL.stream()
                 .filter(atom -> atom.type().isInstance(value))
+                // Both can have rules of their own, which their text lacks.
+                .filter(atom -> !(value instanceof TimeZone || value instanceof Calendar)
+                        || value.equals(atom.fromText().apply(atom.text(value))))
                 .findFirst()
                 .orElse(null);
     }
@@ -69,6 +84,44 @@ final class KeyAtoms {
     /** Returns only the address, because {@code equals} ignores the name. */
     private static String text(InetAddress address) {
         return HexFormat.of().formatHex(address.getAddress());
+    }
+
+    /** Returns the host in lower case and no default port, because {@code equals} ignores both. */
+    private static String text(URL url) {
+        var port = url.getPort() < 0 || url.getPort() == url.getDefaultPort() ? "" : ":" + url.getPort();
+        var authority = url.getHost().isEmpty() ? "" : "//" + url.getHost().toLowerCase(Locale.ROOT) + port;
+        var user = url.getUserInfo() == null ? authority : authority.replace("//", "//" + url.getUserInfo() + "@");
+        return url.getProtocol() + ":" + user + url.getFile() + (url.getRef() == null ? "" : "#" + url.getRef());
+    }
+
+    private static URL url(String text) {
+        try {
+            return new URL(text);
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException("the URL is malformed", e);
+        }
+    }
+
+    // Justification: the calendar returns its first day as a Date.
+    @SuppressWarnings("JavaUtilDate")
+    private static String text(GregorianCalendar calendar) {
+        return calendar.getTimeInMillis() + " " + calendar.getFirstDayOfWeek() + " "
+                + calendar.getMinimalDaysInFirstWeek() + " " + calendar.isLenient() + " "
+                + calendar.getGregorianChange().getTime() + " "
+                + calendar.getTimeZone().getID();
+    }
+
+    // Justification: the calendar takes its first day as a Date.
+    @SuppressWarnings("JavaUtilDate")
+    private static GregorianCalendar calendar(String text) {
+        var parts = text.split(" ", 6);
+        var calendar = new GregorianCalendar(TimeZone.getTimeZone(parts[5]), Locale.ROOT);
+        calendar.setGregorianChange(new Date(Long.parseLong(parts[4])));
+        calendar.setLenient(Boolean.parseBoolean(parts[3]));
+        calendar.setMinimalDaysInFirstWeek(Integer.parseInt(parts[2]));
+        calendar.setFirstDayOfWeek(Integer.parseInt(parts[1]));
+        calendar.setTimeInMillis(Long.parseLong(parts[0]));
+        return calendar;
     }
 
     private static InetAddress address(String text) {

@@ -6,8 +6,6 @@ import io.concord.core.model.Value;
 import io.concord.jcache.api.UndecodableException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyCodec<K> {
     private final Class<K> type;
     private final Serial serial;
-    private final Map<Class<?>, RecordShape> shapes = new ConcurrentHashMap<>();
+    private final Shapes shapes = new Shapes();
     private final KeyWriter writer;
 
     KeyCodec(Class<K> type, Serial serial) {

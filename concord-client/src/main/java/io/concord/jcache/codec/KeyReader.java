@@ -8,7 +8,6 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyReader {
     private final String text;
     private final Serial serial;
-    private final Map<Class<?>, RecordShape> shapes;
+    private final Shapes shapes;
     private int at;
 
-    KeyReader(String text, Serial serial, Map<Class<?>, RecordShape> shapes) {
+    KeyReader(String text, Serial serial, Shapes shapes) {
         this.text = text;
         this.serial = serial;
         this.shapes = shapes;
@@ -49,6 +48,7 @@ final class KeyReader {
         if (tag == KeyTags.ARRAY
                 && parent != KeyTags.ARGUMENTS
                 && parent != KeyTags.GENERATED
+                && parent != KeyTags.OBJECT
                 && parent != KeyTags.ARRAY) {
             throw malformed();
         }
@@ -62,6 +62,9 @@ final class KeyReader {
         var items = items(depth, tag);
         if (tag == KeyTags.RECORD) {
             return record(name, items);
+        }
+        if (tag == KeyTags.OBJECT) {
+            return object(name, items);
         }
         if (tag == KeyTags.ARRAY) {
             return array(name, items);
@@ -105,7 +108,17 @@ final class KeyReader {
         if (!RecordShape.isRecord(type)) {
             throw new UndecodableException("the key names a class as a record that is not a record");
         }
-        return shapes.computeIfAbsent(type, RecordShape::of).make(components);
+        return shapes.ofRecord(type).make(components);
+    }
+
+    /** Runs no constructor, so a name from the store is not enough: the application must have asked for the class. */
+    private Object object(String name, List<@Nullable Object> parts) {
+        var type = serial.load(name);
+        if (!shapes.hasObject(type) && !serial.allowed().declares(type)) {
+            throw new UndecodableException("the cache reads the class " + name + " by its fields only if it has written"
+                    + " such a key itself, or if its key type declares the class");
+        }
+        return shapes.ofObject(type).make(parts);
     }
 
     private static Object array(String primitive, List<@Nullable Object> items) {

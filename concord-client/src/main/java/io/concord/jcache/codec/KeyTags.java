@@ -7,6 +7,7 @@ final class KeyTags {
     static final char ENUM = 'e';
     static final char SERIALIZED = 'j';
     static final char RECORD = 'r';
+    static final char OBJECT = 'v';
     static final char LIST = 'a';
     static final char SET = 'k';
     static final char MAP = 'p';
@@ -38,7 +39,7 @@ final class KeyTags {
 
     static boolean isComposed(char tag) {
         return switch (tag) {
-            case RECORD, LIST, SET, MAP, OPTIONAL, ARGUMENTS, GENERATED, ARRAY -> true;
+            case RECORD, OBJECT, LIST, SET, MAP, OPTIONAL, ARGUMENTS, GENERATED, ARRAY -> true;
             default -> false;
         };
     }

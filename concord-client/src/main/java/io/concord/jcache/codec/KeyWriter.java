@@ -1,5 +1,6 @@
 package io.concord.jcache.codec;
 
+import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.cache.CacheException;
@@ -21,20 +23,54 @@ import org.jspecify.annotations.Nullable;
  * Writes keys as text: the tag of the type, a colon, and the text of a simple value. Records, lists, sets and maps list their
  * parts; the elements of sets and maps are ordered by their text. docs/client-formats.md describes the format.
  */
-record KeyWriter(Serial serial, Map<Class<?>, RecordShape> shapes) {
+record KeyWriter(Serial serial, Shapes shapes) {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
 
     String text(Object key) {
-        var composed = composed(key, 1);
-        return composed == null ? simple(key) : composed;
+        return text(key, 1, UnaryOperator.identity());
     }
 
     /** Returns the common prefix of the texts of all lists that begin with these elements and have at least one more. */
     String beginning(List<?> elements) {
         var list = list(KeyTags.LIST, "", items(bounded(elements), 1));
         return list.substring(0, list.length() - 1) + (elements.isEmpty() ? "" : KeyTags.NEXT);
+    }
+
+    /**
+     * Writes a value in the first form that it has: composed, simple or serialized, or by its fields.
+     *
+     * @param escaping is applied to a text that is not composed
+     */
+    private String text(Object value, int depth, UnaryOperator<String> escaping) {
+        var composed = composed(value, depth);
+        if (composed != null) {
+            return composed;
+        }
+        if (!(value instanceof Serializable) && KeyAtoms.of(value) == null) {
+            return object(value, depth);
+        }
+        try {
+            return escaping.apply(simple(value));
+        } catch (CacheException notSerialized) {
+            try {
+                return object(value, depth);
+            } catch (CacheException e) {
+                notSerialized.addSuppressed(e);
+                throw notSerialized;
+            }
+        }
+    }
+
+    private String object(Object value, int depth) {
+        var type = value.getClass();
+        var parts = shapes.ofObject(type).parts(value);
+        serial.requireAllowed(type);
+        return list(
+                KeyTags.OBJECT,
+                escaped(type.getName()),
+                parts.stream().map(each -> argument(each, depth)).toList());
     }
 
     /** Returns null if the value is not composed of others. */
@@ -44,8 +80,7 @@ record KeyWriter(Serial serial, Map<Class<?>, RecordShape> shapes) {
         }
         if (RecordShape.isRecord(value.getClass())) {
             serial.requireAllowed(value.getClass());
-            var components =
-                    shapes.computeIfAbsent(value.getClass(), RecordShape::of).components(value);
+            var components = shapes.ofRecord(value.getClass()).components(value);
             return list(KeyTags.RECORD, escaped(value.getClass().getName()), items(components, depth));
         }
         if (SimpleKeys.isOne(value)) {
@@ -108,8 +143,7 @@ record KeyWriter(Serial serial, Map<Class<?>, RecordShape> shapes) {
         if (value == null) {
             return "" + KeyTags.NULL + KeyTags.MARK;
         }
-        var composed = composed(value, depth + 1);
-        return composed == null ? escaped(simple(value)) : composed;
+        return text(value, depth + 1, KeyWriter::escaped);
     }
 
     private String simple(Object value) {

@@ -21,8 +21,8 @@ import javax.cache.CacheException;
 public final class LongKeys {
     static final String CONTENT_TYPE = "application/vnd.concord.long-key";
 
-    /** Limit of the text of a key, in bytes. */
-    static final int BYTES_MAX = 64 * 1024;
+    /** Limit of the text of a key, in bytes: half of the default limit of a value, which holds the text. */
+    static final int BYTES_MAX = 512 * 1024;
 
     /** The tag of a digest. No type has this tag, so no other text looks like a digest. */
     private static final String TAG = "#" + KeyTags.MARK;

@@ -74,8 +74,13 @@ record RecordShape(Constructor<?> constructor, List<Method> accessors) {
 
     Object make(List<? extends @Nullable Object> components) {
         try {
-            return constructor.newInstance(components.toArray());
-        } catch (ReflectiveOperationException | IllegalArgumentException e) {
+            var arguments = components.toArray();
+            for (int i = 0; i < Math.min(arguments.length, accessors.size()); i++) {
+                var accessor = accessors.get(i);
+                arguments[i] = Containers.as(accessor.getReturnType(), accessor.getGenericReturnType(), arguments[i]);
+            }
+            return constructor.newInstance(arguments);
+        } catch (ReflectiveOperationException | RuntimeException e) {
             throw new UndecodableException(
                     "the record " + constructor.getDeclaringClass().getName()
                             + " does not accept the components of the key",

@@ -25,7 +25,7 @@ final class RefusedClasses extends ObjectOutputStream {
     /**
      * Returns the names of these classes, as far as the object can be written.
      *
-     * @param isKey whether the object is a key, in which records need not be serializable
+     * @param isKey whether the object is a key, whose classes need not be serializable
      */
     static Set<String> in(Object object, AllowList allowed, boolean isKey) {
         try (var out = new RefusedClasses(allowed, isKey)) {
@@ -52,15 +52,16 @@ final class RefusedClasses extends ObjectOutputStream {
         return copy == null && isKey ? parts(object) : copy;
     }
 
-    private Object @Nullable [] parts(Object object) {
+    private Object[] parts(Object object) {
         if (object instanceof Optional<?> optional) {
             return optional.stream().toArray();
         }
-        if (!RecordShape.isRecord(object.getClass())) {
-            return null;
-        }
-        annotateClass(object.getClass());
-        return RecordShape.of(object.getClass()).components(object).toArray();
+        var type = object.getClass();
+        var parts = RecordShape.isRecord(type)
+                ? RecordShape.of(type).components(object)
+                : ObjectShape.of(type).parts(object);
+        annotateClass(type);
+        return parts.toArray();
     }
 
     @Override

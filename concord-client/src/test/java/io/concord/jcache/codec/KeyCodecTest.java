@@ -17,8 +17,8 @@ import java.net.URI;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
-import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
@@ -146,6 +147,7 @@ class KeyCodecTest {
                 Arguments.of(new Identifier("a", otherNan), new Identifier("a", Double.NaN)),
                 Arguments.of(new Identifier("a", Locale.ROOT), new Identifier("a", new Locale.Builder().build())),
                 Arguments.of(otherNan, Double.NaN),
+                Arguments.of(Samples.url("HTTP://LocalHost:80/a"), Samples.url("http://localhost/a")),
                 Arguments.of(new Pair(otherNan, null), new Pair(Double.NaN, null)),
                 Arguments.of(Set.of("Aa", "BB", "C"), new HashSet<>(List.of("C", "BB", "Aa"))),
                 Arguments.of(new LinkedHashSet<>(List.of("Aa", "BB")), new LinkedHashSet<>(List.of("BB", "Aa"))),
@@ -189,18 +191,18 @@ class KeyCodecTest {
         return Stream.of(
                 Arguments.of(new byte[] {1}, "use a List, or a String"),
                 Arguments.of(new Pair(new int[] {1}, null), "arrays with the same elements are not equal"),
-                Arguments.of(new Object(), "does not implement Serializable"),
+                Arguments.of(new Object(), "has no equals"),
                 Arguments.of(new Anonymous("x"), "its equals must compare what is written"),
                 Arguments.of(new TreeSet<>(String.CASE_INSENSITIVE_ORDER), "make the key a record"),
                 Arguments.of(
                         new Identifier("a", new TreeSet<>(String.CASE_INSENSITIVE_ORDER)), "make the key a record"),
-                Arguments.of(new Identifier("a", new GregorianCalendar()), "equal ones may have different bytes"),
+                Arguments.of(new Identifier("a", new BitSet()), "equal ones may have different bytes"),
                 Arguments.of(self, "levels deep"),
                 Arguments.of(mutated, "the same element twice"),
                 Arguments.of(loop, "contains itself"),
-                Arguments.of("x".repeat(65_535), "has 65537 bytes as text; the limit is 65536"),
-                Arguments.of(BigInteger.TEN.pow(200_000), " the limit of a key "),
-                Arguments.of(Collections.nCopies(100_000, 1), "more than a key can hold"));
+                Arguments.of("x".repeat(524_287), "has 524289 bytes as text; the limit is 524288"),
+                Arguments.of(BigInteger.ONE.shiftLeft(4_000_000), " the limit of a key "),
+                Arguments.of(Collections.nCopies(1_000_000, 1), "more than a key can hold"));
     }
 
     @Test
@@ -229,6 +231,7 @@ class KeyCodecTest {
                 List.of("a~(,", "(,~".repeat(1_000)),
                 List.of(List.of("a", "x".repeat(1_100)), 1),
                 BigInteger.TEN.pow(20_000),
+                LongStream.range(0, 20_000).boxed().toList(),
                 Collections.nCopies(1_000, 1));
     }
 

@@ -5,8 +5,11 @@ import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.MalformedURLException;
 import java.net.URI;
+import java.net.URL;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -21,6 +24,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Date;
+import java.util.GregorianCalendar;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -133,11 +138,23 @@ final class Samples {
         samples.put("path", Path.of("a, b", "c"));
         samples.put("address", address("10.0.0.1"));
         samples.put("address-6", address("2001:db8::1"));
+        samples.put("url", url("https://localhost/a?b=c#d"));
+        samples.put("charset", StandardCharsets.UTF_8);
+        samples.put("time-zone", TimeZone.getTimeZone("Europe/Berlin"));
+        samples.put("calendar", GregorianCalendar.from(Instant.EPOCH.atZone(ZoneId.of("Europe/Berlin"))));
         samples.put("optional-int", OptionalInt.of(-1));
         samples.put("optional-int-empty", OptionalInt.empty());
         samples.put("optional-long", OptionalLong.of(42));
         samples.put("optional-double", OptionalDouble.of(0.5));
         return samples;
+    }
+
+    static URL url(String text) {
+        try {
+            return new URL(text);
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(e);
+        }
     }
 
     /** @param literal an address in digits, which needs no DNS */

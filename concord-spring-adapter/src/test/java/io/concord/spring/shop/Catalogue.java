@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.DataFormatException;
@@ -59,6 +60,34 @@ public class Catalogue {
         }
     }
 
+    /** A class as IDEs and Lombok generate it: with {@code equals}, and not {@code Serializable}. */
+    public static final class Query {
+        private final String text;
+        private final SortedSet<Integer> sizes;
+
+        public Query(String text, Integer... sizes) {
+            this.text = text;
+            this.sizes = new TreeSet<>(List.of(sizes));
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Query query && text.equals(query.text) && sizes.equals(query.sizes);
+        }
+
+        @Override
+        public int hashCode() {
+            return text.hashCode();
+        }
+    }
+
+    /** A class like an {@code object} of Kotlin: one instance, and no {@code equals}. */
+    public static final class Everything {
+        public static final Everything INSTANCE = new Everything();
+
+        private Everything() {}
+    }
+
     /** An enum of the application. */
     public enum Language {
         DE,
@@ -87,6 +116,16 @@ public class Catalogue {
 
     @Cacheable(CACHE)
     public String byProduct(Product product, Instant time) {
+        return answer();
+    }
+
+    @Cacheable(CACHE)
+    public String byAnything(Object argument) {
+        return answer();
+    }
+
+    @Cacheable(CACHE)
+    public String byAnything(Object argument, int page) {
         return answer();
     }
 
