@@ -2,6 +2,11 @@ package io.concord.benchmarks;
 
 import io.concord.client.Concord;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -14,7 +19,10 @@ public final class LockBenchmark {
     /** Servers that have just started compile their code while they answer the first thousands of requests. */
     private static final long WARM_UP_SECONDS = Long.getLong("benchmark.warm-up-seconds", 35);
 
-    private static final long SECONDS = Long.getLong("benchmark.seconds", 10);
+    private static final long SECONDS = Long.getLong("benchmark.seconds", 2);
+    /** The stores take turns, because the speed of a virtual machine changes within minutes. */
+    private static final int ROUNDS = Integer.getInteger("benchmark.rounds", 9);
+
     private static final Duration WAIT = Duration.ofMinutes(5);
 
     /** A client of a store that has locks. */
@@ -30,10 +38,10 @@ public final class LockBenchmark {
 
     /** Ignores its arguments, which are for other benchmarks. */
     public static void main(String[] arguments) {
-        run("Concord", LockBenchmark::connect);
+        run(Map.of("Concord", LockBenchmark::connect));
     }
 
-    private static Session connect() {
+    static Session connect() {
         var concord = Concord.builder().connect();
         return new Session() {
             @Override
@@ -48,23 +56,49 @@ public final class LockBenchmark {
         };
     }
 
-    static void run(String store, Supplier<Session> connecting) {
-        var sessions = Stream.generate(connecting).limit(CONTENDERS).toList();
+    /** @param stores connects a client to each store, by the name of the store */
+    static void run(Map<String, Supplier<Session>> stores) {
+        var sessions = new TreeMap<String, List<Session>>();
         try {
-            Callers.Step alone = (caller, number) -> sessions.get(caller).lockAndUnlock("benchmark-alone");
-            Callers.run(1, WARM_UP_SECONDS, alone);
-            print(store, 1, Callers.run(1, SECONDS, alone));
-            Callers.Step together = (caller, number) -> sessions.get(caller).lockAndUnlock("benchmark-together");
-            Callers.run(CONTENDERS, WARM_UP_SECONDS, together);
-            print(store, CONTENDERS, Callers.run(CONTENDERS, SECONDS, together));
+            stores.forEach((store, connecting) -> sessions.put(
+                    store, Stream.generate(connecting).limit(CONTENDERS).toList()));
+            for (var ofStore : sessions.values()) {
+                lock(ofStore, CONTENDERS, WARM_UP_SECONDS);
+                lock(ofStore, 1, WARM_UP_SECONDS);
+            }
+            measure(sessions, 1);
+            measure(sessions, CONTENDERS);
         } finally {
-            sessions.forEach(Session::close);
+            sessions.values().forEach(ofStore -> ofStore.forEach(Session::close));
         }
     }
 
-    private static void print(String store, int callers, ClosedLoop.Result result) {
+    private static void measure(Map<String, List<Session>> sessions, int callers) {
+        var results = new TreeMap<String, List<ClosedLoop.Result>>();
+        for (int round = 0; round < ROUNDS; round++) {
+            sessions.forEach((store, ofStore) ->
+                    results.computeIfAbsent(store, first -> new ArrayList<>()).add(lock(ofStore, callers, SECONDS)));
+        }
+        results.forEach((store, rounds) -> print(store, callers, rounds));
+    }
+
+    private static ClosedLoop.Result lock(List<Session> sessions, int callers, long seconds) {
+        return Callers.run(
+                callers, seconds, (caller, number) -> sessions.get(caller).lockAndUnlock("benchmark-" + callers));
+    }
+
+    /** Prints the round with the median rate, and the lowest and the highest rate. */
+    private static void print(String store, int callers, List<ClosedLoop.Result> rounds) {
+        rounds.sort(Comparator.comparingDouble(ClosedLoop.Result::perSecond));
+        var median = rounds.get(rounds.size() / 2);
         System.out.printf(
-                "%-10s %4d callers   %,8.0f locks/s   p50 %,8.2f ms   p99 %,8.2f ms%n",
-                store, callers, result.perSecond(), result.p50Micros() / 1e3, result.p99Micros() / 1e3);
+                "%-10s %4d callers   %,8.0f locks/s (%,.0f to %,.0f)   p50 %,8.2f ms   p99 %,8.2f ms%n",
+                store,
+                callers,
+                median.perSecond(),
+                rounds.get(0).perSecond(),
+                rounds.get(rounds.size() - 1).perSecond(),
+                median.p50Micros() / 1e3,
+                median.p99Micros() / 1e3);
     }
 }

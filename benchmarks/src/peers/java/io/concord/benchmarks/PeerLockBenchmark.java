@@ -5,15 +5,17 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.lease.LeaseKeepAliveResponse;
 import io.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 
 /**
- * Runs {@link LockBenchmark}, and then the same with the lock service of etcd and with Curator's lock on ZooKeeper, if the
+ * Runs {@link LockBenchmark} in turns with Concord, with the lock service of etcd and with Curator's lock on ZooKeeper, if the
  * addresses of their clusters are set.
  */
 public final class PeerLockBenchmark {
@@ -23,15 +25,17 @@ public final class PeerLockBenchmark {
 
     /** Ignores its arguments, which are for other benchmarks. */
     public static void main(String[] arguments) {
-        LockBenchmark.main(arguments);
+        var stores = new HashMap<String, Supplier<LockBenchmark.Session>>();
+        stores.put("Concord", LockBenchmark::connect);
         var etcd = System.getProperty("benchmark.etcd");
         if (etcd != null) {
-            LockBenchmark.run("etcd", () -> new EtcdSession(etcd));
+            stores.put("etcd", () -> new EtcdSession(etcd));
         }
         var zookeeper = System.getProperty("benchmark.zookeeper");
         if (zookeeper != null) {
-            LockBenchmark.run("ZooKeeper", () -> new ZooKeeperSession(zookeeper));
+            stores.put("ZooKeeper", () -> new ZooKeeperSession(zookeeper));
         }
+        LockBenchmark.run(stores);
     }
 
     /** All locks of a client end with one lease, as those of Concord do. */
