@@ -4,6 +4,7 @@ module io.concord.jcache {
     requires transitive cache.api;
     requires java.management;
     requires java.net.http;
+    requires jdk.unsupported;
     requires static org.jspecify;
 
     exports io.concord.client;
@@ -14,4 +15,6 @@ module io.concord.jcache {
 
     provides javax.cache.spi.CachingProvider with
             io.concord.jcache.ConcordCachingProvider;
+    provides java.util.spi.ToolProvider with
+            io.concord.jcache.management.ModuleBinding;
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.concord.jcache.api.UnavailableException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,8 @@ import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.NodeList;
 
 /** Tests that an application needs only the client jar and the cache API, and what the jar contains. */
@@ -52,10 +55,11 @@ class ClientJarIT {
         assertRuns("-cp", JAR + File.pathSeparator + api(), SOURCE.toString());
     }
 
-    @Test
-    void a_module_requires_only_the_module_of_the_client() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"io.concord.jcache", "cache.api"})
+    void a_module_requires_only_the_client_or_the_cache_api(String required) throws Exception {
         var declaration = Files.writeString(
-                directory.resolve("module-info.java"), "module application { requires io.concord.jcache; }");
+                directory.resolve("module-info.java"), "module application { requires " + required + "; }");
         var path = JAR + File.pathSeparator + api();
         var compiler = ToolProvider.findFirst("javac").orElseThrow();
         var classes = directory.resolve("classes").toString();
@@ -78,7 +82,8 @@ class ClientJarIT {
             assertThat(lines.lines())
                     .hasSize(3)
                     .contains("provider io.concord.jcache.ConcordCachingProvider", "opened users")
-                    .anyMatch(line -> line.startsWith("failed ") && line.contains(absent));
+                    .anyMatch(line ->
+                            line.startsWith("failed " + UnavailableException.class.getName()) && line.contains(absent));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.concord.it;
 
-import io.concord.jcache.api.UnavailableException;
 import java.net.URI;
 import java.util.Properties;
 import javax.cache.Cache;
+import javax.cache.CacheException;
 import javax.cache.CacheManager;
 import javax.cache.Caching;
 import javax.cache.configuration.MutableConfiguration;
@@ -39,8 +39,8 @@ final class JarApplication {
     private static String failure(Cache<String, String> cache) {
         try {
             return "not: " + cache.get("alice");
-        } catch (UnavailableException e) {
-            return String.valueOf(e.getMessage()).replace('\n', ' ');
+        } catch (CacheException e) {
+            return e.toString().replace('\n', ' ');
         }
     }
 
