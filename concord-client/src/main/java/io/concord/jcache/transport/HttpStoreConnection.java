@@ -49,7 +49,7 @@ public final class HttpStoreConnection implements StoreConnection {
                 threads.callbacks(),
                 exceptions);
         uris = settings.address().endpoints();
-        var routing = new Routing(uris, settings.proxy(), InetAddress::getByName, environment, threads.tunnels());
+        var routing = new Routing(settings, InetAddress::getByName, environment, threads.tunnels());
         http = new HttpExchange(settings.transport(), tls, routing, threads);
         standing = settings.standingConnection()
                 ? Optional.of(new StandingExchange(

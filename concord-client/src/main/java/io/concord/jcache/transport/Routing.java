@@ -1,6 +1,7 @@
 package io.concord.jcache.transport;
 
 import io.concord.core.protocol.Routes;
+import io.concord.jcache.settings.ClientSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,16 +31,11 @@ final class Routing extends ProxySelector implements AutoCloseable {
     private final Tunnel tunnel;
 
     /** @param threads starts a new thread for each task */
-    Routing(
-            List<URI> endpoints,
-            Optional<InetSocketAddress> proxy,
-            HostNames.Resolver resolver,
-            TransportEnvironment environment,
-            Executor threads) {
-        this.endpoints = endpoints;
-        this.proxy = proxy;
+    Routing(ClientSettings settings, HostNames.Resolver resolver, TransportEnvironment environment, Executor threads) {
+        this.endpoints = settings.address().endpoints();
+        this.proxy = settings.proxy();
         this.names = new HostNames(endpoints.stream().map(this::firstHost).toList(), resolver, environment);
-        this.tunnel = new Tunnel(this::destination, threads);
+        this.tunnel = new Tunnel(this::destination, settings.transport().connectTimeout(), threads);
     }
 
     /** Completes when the address that a request goes to is known. Fails like {@link HostNames#lookUp}. */

@@ -12,8 +12,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -29,12 +30,15 @@ final class Tunnel implements AutoCloseable {
     private static final Pattern CONNECT = Pattern.compile("CONNECT (\\S+) HTTP/");
     private static final int HEAD_BYTES_MAX = 4_096;
     private static final int CONNECTIONS_MAX = 512;
-    private static final int OPENING_MILLIS_MAX = 10_000;
+    private static final int HEAD_MILLIS_MAX = 10_000;
     private static final int UNUSED_MILLIS_MAX = 60_000;
 
     private final Function<String, Optional<InetSocketAddress>> destinations;
+    private final Duration connectTimeout;
     private final Executor threads;
-    private final Set<Socket> callers = ConcurrentHashMap.newKeySet();
+
+    /** The connection to the server for each one from the HTTP client. */
+    private final Map<Socket, Socket> open = new ConcurrentHashMap<>();
 
     // Guarded by this.
     private @Nullable ServerSocket listener;
@@ -45,7 +49,8 @@ final class Tunnel implements AutoCloseable {
      * @param destinations returns the address for a {@code host:port}; empty to refuse it
      * @param threads starts a new thread for each task
      */
-    Tunnel(Function<String, Optional<InetSocketAddress>> destinations, Executor threads) {
+    Tunnel(Function<String, Optional<InetSocketAddress>> destinations, Duration connectTimeout, Executor threads) {
+        this.connectTimeout = connectTimeout;
         this.destinations = destinations;
         this.threads = threads;
     }
@@ -62,7 +67,7 @@ final class Tunnel implements AutoCloseable {
                 LOG.log(Level.DEBUG, "no port on the loopback interface can be opened", e);
             }
         }
-        return Optional.ofNullable(listener).map(open -> (InetSocketAddress) open.getLocalSocketAddress());
+        return Optional.ofNullable(listener).map(bound -> (InetSocketAddress) bound.getLocalSocketAddress());
     }
 
     @Override
@@ -71,7 +76,8 @@ final class Tunnel implements AutoCloseable {
         if (listener != null) {
             stop(listener);
         }
-        callers.forEach(Tunnel::close);
+        open.keySet().forEach(Tunnel::close);
+        open.values().forEach(Tunnel::close);
     }
 
     private void listen(ServerSocket opened) {
@@ -105,18 +111,19 @@ final class Tunnel implements AutoCloseable {
     }
 
     private synchronized void admit(Socket caller) {
-        if (closed || callers.size() >= CONNECTIONS_MAX) {
+        if (closed || open.size() >= CONNECTIONS_MAX) {
             close(caller);
         } else {
-            callers.add(caller);
-            threads.execute(() -> serve(caller));
+            var server = new Socket(Proxy.NO_PROXY);
+            open.put(caller, server);
+            threads.execute(() -> serve(caller, server));
         }
     }
 
-    private void serve(Socket caller) {
+    private void serve(Socket caller, Socket server) {
         try (caller;
-                var server = new Socket(Proxy.NO_PROXY)) {
-            caller.setSoTimeout(OPENING_MILLIS_MAX);
+                server) {
+            caller.setSoTimeout(HEAD_MILLIS_MAX);
             var status = connect(server, head(caller.getInputStream()));
             caller.getOutputStream().write(("HTTP/1.1 " + status + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
             if (server.isConnected()) {
@@ -127,7 +134,7 @@ final class Tunnel implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "a tunnel could not be opened", e);
         } finally {
-            callers.remove(caller);
+            open.remove(caller);
         }
     }
 
@@ -140,7 +147,7 @@ final class Tunnel implements AutoCloseable {
             return "403 Forbidden\r\nContent-Length: 0";
         }
         try {
-            server.connect(destination.get(), OPENING_MILLIS_MAX);
+            server.connect(destination.get(), Math.toIntExact(connectTimeout.toMillis()));
             return "200 OK";
         } catch (IOException e) {
             return "502 Bad Gateway\r\nContent-Length: 0";

@@ -227,7 +227,7 @@ class HttpStoreConnectionTest {
         var threads = opened(new ClientThreads());
         var environment = new TransportEnvironment(
                 System::nanoTime, threads.timer(), () -> 0.5, threads.workers(), threads.callbacks(), Exceptions::of);
-        var routing = new Routing(List.of(), Optional.empty(), InetAddress::getByName, environment, threads.tunnels());
+        var routing = new Routing(settings(server), InetAddress::getByName, environment, threads.tunnels());
         var exchange = opened(new HttpExchange(TransportSettings.STANDARD, Optional.empty(), routing, threads));
         var post = new Exchange.Post(new byte[1], TIMEOUT.toNanos(), 1_000);
 

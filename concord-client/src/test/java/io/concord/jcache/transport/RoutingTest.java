@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.core.protocol.Routes;
 import io.concord.jcache.operation.Exceptions;
+import io.concord.jcache.settings.ClientSettings;
+import io.concord.jcache.settings.ClusterAddress;
 import io.concord.jcache.settings.TransportSettings;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -114,7 +117,18 @@ class RoutingTest {
     private Routing duringOutage(URI endpoint, Optional<InetSocketAddress> proxy) {
         var environment = new TransportEnvironment(
                 System::nanoTime, threads.timer(), () -> 0.5, Runnable::run, Runnable::run, Exceptions::of);
-        var routing = opened(new Routing(List.of(endpoint), proxy, this::resolve, environment, threads.tunnels()));
+        var plain = ClientSettings.of(new ClusterAddress(List.of(endpoint)));
+        var settings = new ClientSettings(
+                plain.address(),
+                plain.token(),
+                plain.tls(),
+                plain.transport(),
+                plain.values(),
+                plain.near(),
+                proxy,
+                false,
+                Map.of());
+        var routing = opened(new Routing(settings, this::resolve, environment, threads.tunnels()));
         dnsAnswers = true;
         routing.lookUp(endpoint).join();
         dnsAnswers = false;
