@@ -40,11 +40,6 @@ final class AllowList {
         return allows;
     }
 
-    /** Returns whether the declared type is this class, or has it in its fields. */
-    boolean declares(Class<?> type) {
-        return reachable.contains(type);
-    }
-
     /** Returns whether the configured filter rejects this, because of a class or one of the filter's own limits. */
     boolean rejects(ObjectInputFilter.FilterInfo info) {
         return patterns.checkInput(info) == Status.REJECTED;

@@ -32,8 +32,8 @@ final class CanonicalOutput extends CheckedOutput {
             java.sql. Date Time Timestamp
             """);
 
-    /** Limit of the serialized form in bytes, which is that of a key before it is encoded as base64. */
-    private static final int BYTES_MAX = LongKeys.BYTES_MAX / 4 * 3;
+    /** Limit of the serialized form in bytes. It must not change, because longer keys are stored in other forms. */
+    private static final int BYTES_MAX = 48 * 1024;
 
     private static final String TOO_LONG = "its serialized form exceeds the limit of a key (" + BYTES_MAX
             + " bytes); make the key a record or a String";

@@ -69,9 +69,7 @@ final class KeyAtoms {
         }
         return ALL.stream()
                 .filter(atom -> atom.type().isInstance(value))
-                // Both can have rules of their own, which their text lacks.
-                .filter(atom -> !(value instanceof TimeZone || value instanceof Calendar)
-                        || value.equals(atom.fromText().apply(atom.text(value))))
+                .filter(atom -> isIdentified(value, atom))
                 .findFirst()
                 .orElse(null);
     }
@@ -86,12 +84,26 @@ final class KeyAtoms {
         return HexFormat.of().formatHex(address.getAddress());
     }
 
-    /** Returns the host in lower case and no default port, because {@code equals} ignores both. */
+    /** Zones and calendars can have rules of their own, and a URL that was made of parts may be parsed into other parts. */
+    private static boolean isIdentified(Object value, Atom<?> atom) {
+        try {
+            if (value instanceof URL url) {
+                var parsed = url(text(url));
+                return parsed.getHost().equalsIgnoreCase(url.getHost())
+                        && parsed.getFile().equals(url.getFile());
+            }
+            return !(value instanceof TimeZone || value instanceof Calendar)
+                    || value.equals(atom.fromText().apply(atom.text(value)));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** Leaves out what {@code equals} ignores: the case of the host, the default port, user and password. */
     private static String text(URL url) {
         var port = url.getPort() < 0 || url.getPort() == url.getDefaultPort() ? "" : ":" + url.getPort();
         var authority = url.getHost().isEmpty() ? "" : "//" + url.getHost().toLowerCase(Locale.ROOT) + port;
-        var user = url.getUserInfo() == null ? authority : authority.replace("//", "//" + url.getUserInfo() + "@");
-        return url.getProtocol() + ":" + user + url.getFile() + (url.getRef() == null ? "" : "#" + url.getRef());
+        return url.getProtocol() + ":" + authority + url.getFile() + (url.getRef() == null ? "" : "#" + url.getRef());
     }
 
     private static URL url(String text) {

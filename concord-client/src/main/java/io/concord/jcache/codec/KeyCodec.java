@@ -4,6 +4,8 @@ import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.UndecodableException;
+import java.io.Serializable;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import javax.cache.CacheException;
@@ -20,6 +22,9 @@ public final class KeyCodec<K> {
     private final Shapes shapes = new Shapes();
     private final KeyWriter writer;
 
+    /** Writes keys that came from the store, which must not count as used by the application. */
+    private final KeyWriter rewriter;
+
     KeyCodec(Class<K> type, Serial serial) {
         if (type.isArray()) {
             throw new CacheException("a cache declares keys of the type " + type.getSimpleName()
@@ -27,7 +32,14 @@ public final class KeyCodec<K> {
         }
         this.type = type;
         this.serial = serial;
-        this.writer = new KeyWriter(serial, shapes);
+        this.writer = new KeyWriter(serial, shapes, shapes::use);
+        this.rewriter = new KeyWriter(serial, shapes, stored -> {});
+        DeclaredTypes.reachableFrom(type).stream()
+                .filter(declared -> !Serializable.class.isAssignableFrom(declared))
+                .forEach(shapes::use);
+        if (type == URL.class) {
+            shapes.use(type);
+        }
     }
 
     /**
@@ -87,7 +99,7 @@ public final class KeyCodec<K> {
 
     private K decoded(String text) {
         var decoded = read(text);
-        if (!writer.text(decoded).equals(text)) {
+        if (!rewriter.text(decoded).equals(text)) {
             throw new UndecodableException("the key '" + Escaped.beginning(text) + "' is not in its canonical form");
         }
         return decoded;
@@ -110,7 +122,8 @@ public final class KeyCodec<K> {
             }
             throw new UndecodableException("it is a " + decoded.getClass().getName()
                     + ", but the cache declares keys of the type " + type.getName());
-        } catch (CacheException e) {
+        } catch (RuntimeException e) {
+            // The application's hashCode may fail for fields that a stranger has chosen.
             throw new UndecodableException(
                     "the key '" + Escaped.beginning(text) + "' cannot be read: " + e.getMessage(), e);
         }

@@ -3,6 +3,7 @@ package io.concord.jcache.codec;
 import io.concord.jcache.api.UndecodableException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ final class KeyReader {
             return record(name, items);
         }
         if (tag == KeyTags.OBJECT) {
-            return object(name, items);
+            return shapes.ofObject(requireUsed(serial.load(name))).make(items);
         }
         if (tag == KeyTags.ARRAY) {
             return array(name, items);
@@ -111,14 +112,12 @@ final class KeyReader {
         return shapes.ofRecord(type).make(components);
     }
 
-    /** Runs no constructor, so a name from the store is not enough: the application must have asked for the class. */
-    private Object object(String name, List<@Nullable Object> parts) {
-        var type = serial.load(name);
-        if (!shapes.hasObject(type) && !serial.allowed().declares(type)) {
-            throw new UndecodableException("the cache reads the class " + name + " by its fields only if it has written"
-                    + " such a key itself, or if its key type declares the class");
+    private Class<?> requireUsed(Class<?> type) {
+        if (!shapes.isUsed(type)) {
+            throw new UndecodableException("the cache reads the class " + type.getName()
+                    + " in this form only if it has written such a key itself, or if its key type declares the class");
         }
-        return shapes.ofObject(type).make(parts);
+        return type;
     }
 
     private static Object array(String primitive, List<@Nullable Object> items) {
@@ -152,6 +151,9 @@ final class KeyReader {
         var known = Atoms.tagged(tag);
         var atom = known == null ? KeyAtoms.tagged(tag) : known;
         if (atom != null) {
+            if (atom.type() == URL.class) {
+                requireUsed(URL.class);
+            }
             return atom.read(value);
         }
         return switch (tag) {

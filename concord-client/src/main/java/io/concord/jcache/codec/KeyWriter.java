@@ -3,6 +3,7 @@ package io.concord.jcache.codec;
 import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -22,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes keys as text: the tag of the type, a colon, and the text of a simple value. Records, lists, sets and maps list their
  * parts; the elements of sets and maps are ordered by their text. docs/client-formats.md describes the format.
+ *
+ * @param guarded is told the classes that are read only if the application uses them, see {@link Shapes#use}
  */
-record KeyWriter(Serial serial, Shapes shapes) {
+record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded) {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
@@ -48,7 +52,7 @@ record KeyWriter(Serial serial, Shapes shapes) {
         if (composed != null) {
             return composed;
         }
-        if (!(value instanceof Serializable) && KeyAtoms.of(value) == null) {
+        if (!(value instanceof Serializable) && KeyAtoms.of(value) == null && UnpagedForm.of(value) == null) {
             return object(value, depth);
         }
         try {
@@ -67,6 +71,7 @@ record KeyWriter(Serial serial, Shapes shapes) {
         var type = value.getClass();
         var parts = shapes.ofObject(type).parts(value);
         serial.requireAllowed(type);
+        guarded.accept(type);
         return list(
                 KeyTags.OBJECT,
                 escaped(type.getName()),
@@ -168,6 +173,9 @@ record KeyWriter(Serial serial, Shapes shapes) {
         }
         var ofKeys = KeyAtoms.of(value);
         if (ofKeys != null) {
+            if (value instanceof URL) {
+                guarded.accept(URL.class);
+            }
             return tagged(ofKeys.tag(), ofKeys.text(value));
         }
         if (value.getClass().isArray()) {

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
@@ -65,6 +66,8 @@ record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
 
     /** Returns the values of the fields. Clears one field of a copy after the other, and restores it if {@code equals} notices. */
     private List<@Nullable Object> compared(Object object, Object copy) throws IllegalAccessException {
+        // First, because it may fill fields that are computed on demand.
+        var hash = hashOf(object);
         for (var field : fields) {
             field.set(copy, field.get(object));
         }
@@ -74,6 +77,7 @@ record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
             var cleared = Array.get(Array.newInstance(field.getType(), 1), 0);
             field.set(copy, cleared);
             if (areEqual(object, copy)) {
+                requireHash(copy, hash, field);
                 parts.add(cleared);
             } else {
                 field.set(copy, value);
@@ -86,9 +90,25 @@ record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
     /** Counts an exception as a difference: {@code equals} may rely on a field that is never null otherwise. */
     private static boolean areEqual(Object object, Object copy) {
         try {
-            return object.equals(copy) && copy.equals(object) && object.hashCode() == copy.hashCode();
-        } catch (RuntimeException e) {
+            return object.equals(copy) && copy.equals(object);
+        } catch (RuntimeException | StackOverflowError e) {
             return false;
+        }
+    }
+
+    /** A hash code that a constructor has stored may differ between JVMs, and a key without it would have a wrong one. */
+    private static void requireHash(Object copy, OptionalInt hash, Field cleared) {
+        if (!hashOf(copy).equals(hash)) {
+            throw new CacheException("hashCode of the class " + copy.getClass().getName() + " in a key uses the field "
+                    + cleared.getName() + ", which equals ignores; compute it from the fields that equals compares");
+        }
+    }
+
+    private static OptionalInt hashOf(Object object) {
+        try {
+            return OptionalInt.of(object.hashCode());
+        } catch (RuntimeException | StackOverflowError e) {
+            return OptionalInt.empty();
         }
     }
 

@@ -147,7 +147,7 @@ class KeyCodecTest {
                 Arguments.of(new Identifier("a", otherNan), new Identifier("a", Double.NaN)),
                 Arguments.of(new Identifier("a", Locale.ROOT), new Identifier("a", new Locale.Builder().build())),
                 Arguments.of(otherNan, Double.NaN),
-                Arguments.of(Samples.url("HTTP://LocalHost:80/a"), Samples.url("http://localhost/a")),
+                Arguments.of(Samples.url("HTTP://me:secret@LocalHost:80/a"), Samples.url("http://localhost/a")),
                 Arguments.of(new Pair(otherNan, null), new Pair(Double.NaN, null)),
                 Arguments.of(Set.of("Aa", "BB", "C"), new HashSet<>(List.of("C", "BB", "Aa"))),
                 Arguments.of(new LinkedHashSet<>(List.of("Aa", "BB")), new LinkedHashSet<>(List.of("BB", "Aa"))),
@@ -201,7 +201,7 @@ class KeyCodecTest {
                 Arguments.of(mutated, "the same element twice"),
                 Arguments.of(loop, "contains itself"),
                 Arguments.of("x".repeat(524_287), "has 524289 bytes as text; the limit is 524288"),
-                Arguments.of(BigInteger.ONE.shiftLeft(4_000_000), " the limit of a key "),
+                Arguments.of(BigInteger.TEN.pow(200_000), " the limit of a key "),
                 Arguments.of(Collections.nCopies(1_000_000, 1), "more than a key can hold"));
     }
 

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.concord.core.model.Key;
+import io.concord.core.model.Value;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.codec.Samples.Color;
 import java.io.Serializable;
+import java.net.MalformedURLException;
+import java.net.URL;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -20,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
+import org.jsr107.ri.annotations.DefaultGeneratedCacheKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +96,61 @@ class ObjectKeysTest {
                 .isThrownBy(() -> codec(Object.class, SETTINGS).decode(name))
                 .withMessageContaining("only if it has written such a key itself");
         assertThat(codec(Query.class, SerialSettings.defaults()).decode(name)).isEqualTo(key);
+    }
+
+    @Test
+    void neither_a_subtype_nor_a_serializable_class_counts_as_declared() {
+        var query = codec.encode(new Query(7, "tea"));
+        var wish = codec.encode(new Wish(Optional.empty()));
+
+        assertThatExceptionOfType(UndecodableException.class)
+                .isThrownBy(() -> codec(Entity.class, SETTINGS).decode(query));
+        assertThatExceptionOfType(UndecodableException.class)
+                .isThrownBy(() -> codec(Wish.class, SETTINGS).decode(wish));
+    }
+
+    /** Otherwise a stranger could make the client look up any name in DNS. */
+    @Test
+    void a_url_is_read_only_by_a_cache_that_uses_urls() {
+        var url = Samples.url("https://localhost/a?b=c#d");
+        var name = new Key("B:https://localhost/a?b=c#d");
+
+        assertThatExceptionOfType(UndecodableException.class).isThrownBy(() -> codec.decode(name));
+        assertThat(codec.encode(url)).isEqualTo(name);
+        assertThat(codec.decode(name)).isEqualTo(url);
+        assertThat(codec(URL.class, SETTINGS).decode(name)).isEqualTo(url);
+    }
+
+    @Test
+    void a_url_with_the_text_of_another_one_is_refused() throws MalformedURLException {
+        var url = new URL("http", "127.0.0.1", "0/x");
+
+        assertThatExceptionOfType(CacheException.class).isThrownBy(() -> codec.encode(url));
+    }
+
+    @Test
+    void a_class_that_stores_its_hash_code_is_refused() {
+        assertThatExceptionOfType(CacheException.class)
+                .isThrownBy(() -> codec.encode(new Hashed(Color.RED)))
+                .withMessageContaining("uses the field hash, which equals ignores");
+    }
+
+    @Test
+    void a_set_whose_element_has_no_hash_code_is_undecodable() {
+        codec.encode(new Wish(Optional.empty()));
+
+        assertThatExceptionOfType(UndecodableException.class)
+                .isThrownBy(() -> codec.decode(new Key("k:(" + PREFIX + "Wish(0:))")));
+    }
+
+    /** Its serialized form is too long, so it has been stored by its arguments. */
+    @Test
+    void a_long_key_of_arguments_keeps_its_form() {
+        var key = new DefaultGeneratedCacheKey(new Object[] {"x".repeat(50_000), 1});
+
+        var stored = codec.beside(codec.encode(key), key, Value.of(new byte[0], "a/b"));
+
+        assertThat(LongKeys.textOf(codec.encode(key), stored)).startsWith("g:(s:xx");
     }
 
     @Test
@@ -187,6 +246,26 @@ class ObjectKeysTest {
         @Override
         public int hashCode() {
             return colour.hashCode();
+        }
+    }
+
+    private static final class Hashed {
+        private final Color color;
+        private final int hash;
+
+        Hashed(Color color) {
+            this.color = color;
+            this.hash = color.hashCode();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Hashed hashed && color == hashed.color;
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
         }
     }
 

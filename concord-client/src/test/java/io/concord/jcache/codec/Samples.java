@@ -138,7 +138,6 @@ final class Samples {
         samples.put("path", Path.of("a, b", "c"));
         samples.put("address", address("10.0.0.1"));
         samples.put("address-6", address("2001:db8::1"));
-        samples.put("url", url("https://localhost/a?b=c#d"));
         samples.put("charset", StandardCharsets.UTF_8);
         samples.put("time-zone", TimeZone.getTimeZone("Europe/Berlin"));
         samples.put("calendar", GregorianCalendar.from(Instant.EPOCH.atZone(ZoneId.of("Europe/Berlin"))));
