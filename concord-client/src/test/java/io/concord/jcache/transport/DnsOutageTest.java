@@ -38,7 +38,11 @@ class DnsOutageTest {
     /** Longer than the pause between two requests for the status of an endpoint, which need DNS. */
     private static final Duration OUTAGE = Duration.ofSeconds(6);
 
-    private static final int LISTS = 10;
+    /** More than the client has threads. */
+    private static final int LISTS = 300;
+
+    /** Fewer, because each list needs a TLS handshake. */
+    private static final int TLS_LISTS = 10;
 
     private static final long TIMEOUT_SECONDS = 120;
 
@@ -112,13 +116,14 @@ class DnsOutageTest {
             increment(client);
         } while (standing && server.byConnection() == 0);
 
+        int atOnce = scheme.equals("https") ? TLS_LISTS : LISTS;
         Files.delete(hosts);
-        useDuringOutage(client, port);
+        useDuringOutage(client, port, atOnce);
         assertThat(new ProcessBuilder(List.of("mkfifo", hosts.toString()))
                         .start()
                         .waitFor())
                 .isZero();
-        useDuringOutage(client, port);
+        useDuringOutage(client, port, atOnce);
 
         int before = server.byConnection();
         server.hangUp();
@@ -128,10 +133,10 @@ class DnsOutageTest {
     }
 
     /** Sends operations, which take the standing connection if there is one, and lists, which always go by HTTP. */
-    private static void useDuringOutage(HttpStoreConnection client, int port) {
+    private static void useDuringOutage(HttpStoreConnection client, int port, int atOnce) {
         for (long end = System.nanoTime() + OUTAGE.toNanos(); System.nanoTime() - end < 0; ) {
             var lists = Stream.generate(() -> client.send(Request.get("a list", Routes.KV)))
-                    .limit(LISTS)
+                    .limit(atOnce)
                     .toList();
             increment(client);
             assertThat(lists.stream().map(CompletableFuture::join))
