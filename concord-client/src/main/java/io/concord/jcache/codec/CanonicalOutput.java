@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Collections are written as {@link Elements}, because their own bytes depend on their class, capacity and order.
  *
- * <p>Refuses objects without a canonical form: collections with a comparator of their own, classes of the JDK whose bytes contain
+ * <p>Refuses objects without a canonical form: collections other than lists, sets and maps, classes of the JDK whose bytes contain
  * more than {@code equals} compares, and objects that contain themselves.
  */
 final class CanonicalOutput extends CheckedOutput {
@@ -88,21 +88,17 @@ final class CanonicalOutput extends CheckedOutput {
         return ByteBuffer.wrap(written(object, allowed, pool, withCollections, object));
     }
 
-    /**
-     * Returns the elements of a collection; null for any other object, and for a collection whose elements alone do not define
-     * it.
-     */
+    /** Returns the elements of a list, set or map; null for any other object. */
     private @Nullable Elements elements(Object object) throws IOException {
-        if (KnownCollections.isList(object)) {
-            return new Elements(KeyTags.LIST, new ArrayList<>((List<?>) object));
+        if (object instanceof List<?> list) {
+            return new Elements(KeyTags.LIST, new ArrayList<>(list));
         }
-        if (KnownCollections.isSet(object)) {
-            return new Elements(KeyTags.SET, ordered((Set<?>) object));
+        if (object instanceof Set<?> set) {
+            return new Elements(KeyTags.SET, ordered(set));
         }
-        if (!KnownCollections.isMap(object)) {
+        if (!(object instanceof Map<?, ?> map)) {
             return null;
         }
-        var map = (Map<?, ?>) object;
         var entries = new ArrayList<@Nullable Object>();
         for (var key : ordered(map.keySet())) {
             entries.add(key);

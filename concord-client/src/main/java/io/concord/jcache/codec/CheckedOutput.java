@@ -50,7 +50,7 @@ class CheckedOutput extends ObjectOutputStream {
     }
 
     private static Object serializable(Object object) {
-        var copy = KnownCollections.copyOfView(object);
+        var copy = Views.copyOf(object);
         var form = copy == null ? UnpagedForm.of(object) : copy;
         if (form == null) {
             throw new CacheException(

@@ -2,12 +2,15 @@ package io.concord.jcache.codec;
 
 import java.io.File;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.GregorianCalendar;
@@ -30,6 +33,8 @@ final class KeyAtoms {
 
     private static final int SHORT = 128;
 
+    private static final HexFormat HEX = HexFormat.of();
+
     private static final List<Atom<?>> ALL = List.of(
             new Atom<>('F', File.class, LONG, File::getPath, File::new),
             new Atom<>('K', Path.class, LONG, Path::toString, Path::of),
@@ -38,6 +43,9 @@ final class KeyAtoms {
             new Atom<>('E', Charset.class, SHORT, Charset::name, Charset::forName),
             new Atom<>('W', TimeZone.class, SHORT, TimeZone::getID, TimeZone::getTimeZone),
             new Atom<>('t', GregorianCalendar.class, SHORT, KeyAtoms::text, KeyAtoms::calendar),
+            new Atom<>('1', BitSet.class, LONG, bits -> HEX.formatHex(bits.toByteArray()), KeyAtoms::bits),
+            new Atom<>('2', ByteBuffer.class, LONG, KeyAtoms::text, text -> ByteBuffer.wrap(HEX.parseHex(text))),
+            new Atom<>('3', InetSocketAddress.class, LONG, KeyAtoms::text, KeyAtoms::socketAddress),
             new Atom<>(
                     'Q',
                     OptionalInt.class,
@@ -64,6 +72,9 @@ final class KeyAtoms {
         if (value instanceof Path path && path.getFileSystem() != FileSystems.getDefault()) {
             return null;
         }
+        if (value instanceof InetSocketAddress address && !Texts.isWellFormed(address.getHostString())) {
+            return null;
+        }
         if ((value instanceof Path || value instanceof File) && !Texts.isWellFormed(value.toString())) {
             return null;
         }
@@ -81,7 +92,32 @@ final class KeyAtoms {
 
     /** Returns only the address, because {@code equals} ignores the name. */
     private static String text(InetAddress address) {
-        return HexFormat.of().formatHex(address.getAddress());
+        return HEX.formatHex(address.getAddress());
+    }
+
+    /** Returns the remaining bytes, which are all that {@code equals} compares. */
+    private static String text(ByteBuffer buffer) {
+        var bytes = new byte[buffer.remaining()];
+        buffer.duplicate().get(bytes);
+        return HEX.formatHex(bytes);
+    }
+
+    private static String text(InetSocketAddress address) {
+        return address.isUnresolved()
+                ? address.getPort() + "?" + address.getHostString().toLowerCase(Locale.ROOT)
+                : address.getPort() + " " + text(address.getAddress());
+    }
+
+    private static InetSocketAddress socketAddress(String text) {
+        var parts = text.split("[ ?]", 2);
+        var port = Integer.parseInt(parts[0]);
+        return text.charAt(parts[0].length()) == '?'
+                ? InetSocketAddress.createUnresolved(parts[1], port)
+                : new InetSocketAddress(address(parts[1]), port);
+    }
+
+    private static BitSet bits(String text) {
+        return BitSet.valueOf(HEX.parseHex(text));
     }
 
     /** Zones and calendars can have rules of their own, and a URL that was made of parts may be parsed into other parts. */
@@ -138,7 +174,7 @@ final class KeyAtoms {
 
     private static InetAddress address(String text) {
         try {
-            return InetAddress.getByAddress(HexFormat.of().parseHex(text));
+            return InetAddress.getByAddress(HEX.parseHex(text));
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("the address has a wrong length", e);
         }

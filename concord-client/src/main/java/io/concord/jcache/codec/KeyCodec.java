@@ -4,6 +4,7 @@ import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.UndecodableException;
+import io.concord.jcache.api.UnsupportedKeyException;
 import java.io.Serializable;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,8 @@ public final class KeyCodec<K> {
     /**
      * Returns the canonical form of a key.
      *
-     * @throws CacheException if the key has no canonical form; the message says why and what to do
+     * @throws UnsupportedKeyException if the key has no canonical form; the message says why and what to do
+     * @throws CacheException if the settings do not allow a class of the key
      */
     public Key encode(K key) {
         var text = text(key);
@@ -60,9 +62,19 @@ public final class KeyCodec<K> {
         try {
             return writer.text(key);
         } catch (CacheException e) {
+            requireForm(key);
             throw serial.refusalOfKey(key)
                     .map(refusal -> new CacheException(refusal, e))
                     .orElse(e);
+        }
+    }
+
+    /** Refuses a key that could not be written even if all classes were allowed. Reads nothing. */
+    private void requireForm(K key) {
+        try {
+            new KeyWriter(serial.allowingAll(), shapes, unused -> {}).text(key);
+        } catch (CacheException e) {
+            throw new UnsupportedKeyException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -130,11 +142,20 @@ public final class KeyCodec<K> {
     }
 
     private void requireSame(K key, String text) {
-        var again = read(text);
+        var again = readOwn(text);
         if (!key.equals(again) || !again.equals(key) || !writer.text(again).equals(text)) {
-            throw new CacheException("a key of the class " + key.getClass().getName()
-                    + " is not equal to itself after it was written and read; its equals must compare what is written:"
-                    + " make it a record, or use a String");
+            throw new UnsupportedKeyException(
+                    "a key of the class " + key.getClass().getName()
+                            + " is not equal to itself after it was written and read; its equals must compare what is written:"
+                            + " make it a record, or use a String");
+        }
+    }
+
+    private K readOwn(String text) {
+        try {
+            return read(text);
+        } catch (UndecodableException e) {
+            throw new UnsupportedKeyException(e.getMessage() + "; make it a record, or use a String", e);
         }
     }
 
@@ -146,7 +167,7 @@ public final class KeyCodec<K> {
         // A character has at most three bytes.
         var bytes = text.length() <= LongKeys.BYTES_MAX / 3 ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > LongKeys.BYTES_MAX) {
-            throw new CacheException("the key '" + Escaped.beginning(text) + "' of the class "
+            throw new UnsupportedKeyException("the key '" + Escaped.beginning(text) + "' of the class "
                     + key.getClass().getName() + " has " + bytes + " bytes as text; the limit is "
                     + LongKeys.BYTES_MAX
                     + "; use a shorter key, such as a digest of this one");

@@ -4,6 +4,7 @@ import io.concord.jcache.api.UndecodableException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -77,6 +78,7 @@ final class KeyReader {
             case KeyTags.LIST -> items;
             case KeyTags.SET -> new LinkedHashSet<>(items);
             case KeyTags.MAP -> map(items);
+            case KeyTags.ENTRY -> entry(items);
             case KeyTags.ARGUMENTS -> SimpleKeys.make(serial.load(SimpleKeys.CLASS), items);
             case KeyTags.GENERATED -> SimpleKeys.make(serial.load(SimpleKeys.GENERATED), items);
             default -> optional(items);
@@ -137,6 +139,13 @@ final class KeyReader {
             map.put(items.get(i), items.get(i + 1));
         }
         return map;
+    }
+
+    private static Object entry(List<@Nullable Object> items) {
+        if (items.size() != 2) {
+            throw malformed();
+        }
+        return new SimpleEntry<>(items.get(0), items.get(1));
     }
 
     private Object optional(List<@Nullable Object> items) {

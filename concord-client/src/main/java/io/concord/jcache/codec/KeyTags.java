@@ -11,6 +11,7 @@ final class KeyTags {
     static final char LIST = 'a';
     static final char SET = 'k';
     static final char MAP = 'p';
+    static final char ENTRY = 'S';
     static final char OPTIONAL = 'o';
     static final char NULL = '0';
     static final char URI = 'R';
@@ -39,7 +40,7 @@ final class KeyTags {
 
     static boolean isComposed(char tag) {
         return switch (tag) {
-            case RECORD, OBJECT, LIST, SET, MAP, OPTIONAL, ARGUMENTS, GENERATED, ARRAY -> true;
+            case RECORD, OBJECT, LIST, SET, MAP, ENTRY, OPTIONAL, ARGUMENTS, GENERATED, ARRAY -> true;
             default -> false;
         };
     }

@@ -94,13 +94,16 @@ record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded) {
         if (value instanceof Optional<?> optional) {
             return list(KeyTags.OPTIONAL, "", items(optional.stream().toList(), depth));
         }
-        if (KnownCollections.isList(value)) {
-            return list(KeyTags.LIST, "", items(bounded((Collection<?>) value), depth));
+        if (value instanceof List<?> list) {
+            return list(KeyTags.LIST, "", items(bounded(list), depth));
         }
-        if (KnownCollections.isSet(value)) {
-            return list(KeyTags.SET, "", ordered(items(bounded((Collection<?>) value), depth)));
+        if (value instanceof Set<?> set) {
+            return list(KeyTags.SET, "", ordered(items(bounded(set), depth)));
         }
-        return KnownCollections.isMap(value) ? list(KeyTags.MAP, "", entries((Map<?, ?>) value, depth)) : null;
+        if (value instanceof Map.Entry<?, ?> entry && DeclaredTypes.isOfJdk(entry.getClass())) {
+            return list(KeyTags.ENTRY, "", List.of(item(entry.getKey(), depth), item(entry.getValue(), depth)));
+        }
+        return value instanceof Map<?, ?> map ? list(KeyTags.MAP, "", entries(map, depth)) : null;
     }
 
     /** Writes the key of a method in its serialized form if it has a canonical one, and otherwise argument by argument. */

@@ -10,9 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +28,6 @@ import org.jspecify.annotations.Nullable;
 record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
     /** @throws CacheException if the fields of the class cannot be read */
     static ObjectShape of(Class<?> type) {
-        if (Set.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
-            throw new CacheException("a key is or holds a " + type.getName()
-                    + " whose comparator decides what is equal; use a set or map without one");
-        }
         try {
             var hasEquals = type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
             var fields = hasEquals ? instanceFields(type) : constants(type);

@@ -48,7 +48,7 @@ final class RefusedClasses extends ObjectOutputStream {
         if (object instanceof Serializable) {
             return object;
         }
-        var copy = KnownCollections.copyOfView(object);
+        var copy = Views.copyOf(object);
         return copy == null && isKey ? parts(object) : copy;
     }
 

@@ -91,6 +91,11 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings) {
                 && !settings.hasOtherLimits();
     }
 
+    /** Returns a copy without the allow-list. It must never be used to read. */
+    Serial allowingAll() {
+        return new Serial(new AllowList(Object.class, settings.withFilter("*")), loader, settings);
+    }
+
     /** Returns why the classes of a key are refused, all at once; empty if they are allowed. */
     Optional<String> refusalOfKey(Object key) {
         var refused = RefusedClasses.in(key, allowed, true);

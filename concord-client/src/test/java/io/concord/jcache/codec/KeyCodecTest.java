@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.concord.core.model.Key;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.UndecodableException;
+import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.codec.Samples.Color;
 import io.concord.jcache.codec.Samples.Identifier;
 import io.concord.jcache.codec.Samples.Order;
@@ -14,7 +15,10 @@ import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.LocalDate;
+import java.util.AbstractMap.SimpleEntry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -31,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
@@ -131,7 +136,14 @@ class KeyCodecTest {
         var date = LocalDate.of(2026, 1, 1);
         var inner = new Identifier("x", null);
         var otherNan = Double.longBitsToDouble(0x7ff8_0000_0000_0001L);
+        var ignoringCase = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        ignoringCase.addAll(List.of("a", "B"));
         return Stream.of(
+                Arguments.of(ignoringCase, Set.of("a", "B")),
+                Arguments.of(new Identifier("a", ignoringCase), new Identifier("a", Set.of("a", "B"))),
+                Arguments.of(new Identifier("a", new BitSet(1_000)), new Identifier("a", new BitSet())),
+                Arguments.of(ByteBuffer.allocateDirect(9).limit(1), ByteBuffer.wrap(new byte[1])),
+                Arguments.of(Map.entry("a", 1), new SimpleEntry<>("a", 1)),
                 Arguments.of(new Pair(s, s), new Pair(s, copy(s))),
                 Arguments.of(new Identifier(s, s), new Identifier(s, copy(s))),
                 Arguments.of(new Identifier(s, date), new Identifier(copy(s), LocalDate.of(2026, 1, 1))),
@@ -176,7 +188,7 @@ class KeyCodecTest {
     @ParameterizedTest
     @MethodSource("refused")
     void a_key_without_a_canonical_form_is_refused_with_advice(Object key, String message) {
-        assertThatExceptionOfType(CacheException.class)
+        assertThatExceptionOfType(UnsupportedKeyException.class)
                 .isThrownBy(() -> CODEC.encode(key))
                 .withMessageContaining(message);
     }
@@ -193,10 +205,8 @@ class KeyCodecTest {
                 Arguments.of(new Pair(new int[] {1}, null), "arrays with the same elements are not equal"),
                 Arguments.of(new Object(), "has no equals"),
                 Arguments.of(new Anonymous("x"), "its equals must compare what is written"),
-                Arguments.of(new TreeSet<>(String.CASE_INSENSITIVE_ORDER), "make the key a record"),
-                Arguments.of(
-                        new Identifier("a", new TreeSet<>(String.CASE_INSENSITIVE_ORDER)), "make the key a record"),
-                Arguments.of(new Identifier("a", new BitSet()), "equal ones may have different bytes"),
+                Arguments.of(new Identifier("a", new ArrayDeque<>()), "make the key a record"),
+                Arguments.of(new Identifier("a", Pattern.compile("a")), "equal ones may have different bytes"),
                 Arguments.of(self, "levels deep"),
                 Arguments.of(mutated, "the same element twice"),
                 Arguments.of(loop, "contains itself"),
@@ -289,6 +299,12 @@ class KeyCodecTest {
                 "I:0a0000",
                 "I:localhost",
                 "Q:+1",
+                "1:0100",
+                "2:0",
+                "3:80",
+                "3:65536?a",
+                "3:80 localhost",
+                "S:(i:1)",
                 "a:(i:1",
                 "a:(i:1,)",
                 "a:(i:1)x",
@@ -340,6 +356,7 @@ class KeyCodecTest {
 
         assertThatExceptionOfType(CacheException.class)
                 .isThrownBy(() -> codec.encode(new Pair(1, 2)))
+                .isNotInstanceOf(UnsupportedKeyException.class)
                 .withMessageContaining("set concord.client.serial-filter=io.concord.jcache.codec.Samples$Pair");
         assertThatExceptionOfType(CacheException.class)
                 .isThrownBy(() -> codec.encode(new Identifier("a", null)))
@@ -355,6 +372,16 @@ class KeyCodecTest {
                 .isThrownBy(() -> codec.encode(key))
                 .withMessageContaining("concord.client.serial-filter=io.concord.jcache.codec.Samples$Color;"
                         + "io.concord.jcache.codec.Samples$Order;io.concord.jcache.codec.Samples$Pair");
+    }
+
+    @Test
+    void a_key_that_no_setting_would_allow_does_not_ask_for_one() {
+        var codec = new Codecs(loader(), SerialSettings.defaults()).keys(Object.class);
+
+        assertThatExceptionOfType(UnsupportedKeyException.class)
+                .isThrownBy(() -> codec.encode(new Pair(1, new Object())))
+                .withMessageContaining("has no equals")
+                .withMessageNotContaining("serial-filter");
     }
 
     /** Has no equals method, so that instances are compared by identity. */

@@ -1,0 +1,40 @@
+package io.concord.jcache.codec;
+
+import java.util.AbstractMap.SimpleImmutableEntry;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Copies the views of the JDK's collections, so that they can be serialized. */
+final class Views {
+    private Views() {}
+
+    /**
+     * Returns a serializable copy of the JDK's collections that are not serializable, such as a part of a list or the values of a
+     * map, and of the entries of maps. Returns null for any other object.
+     */
+    static @Nullable Object copyOf(Object object) {
+        if (!DeclaredTypes.isOfJdk(object.getClass())) {
+            return null;
+        }
+        if (object instanceof Map.Entry<?, ?> entry) {
+            return new SimpleImmutableEntry<>(entry);
+        }
+        if (object instanceof Map<?, ?> map) {
+            return new LinkedHashMap<>(map);
+        }
+        if (object instanceof SortedSet<?> sorted) {
+            return new TreeSet<>(sorted);
+        }
+        if (object instanceof Set<?> set) {
+            return new LinkedHashSet<>(set);
+        }
+        return object instanceof Collection<?> collection ? new ArrayList<>(collection) : null;
+    }
+}
