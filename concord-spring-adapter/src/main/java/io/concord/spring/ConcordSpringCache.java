@@ -19,6 +19,9 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
  * <p>If {@code get} or {@code retrieve} have a loader, a JVM runs only one load of a key at a time. If the key is evicted during
  * the load, the loaded value is returned but not stored.
  *
+ * <p>A key that cannot be stored, such as an object without {@code equals}, is never cached: reads miss, and puts and evictions
+ * do nothing. Only {@code putIfAbsent} throws {@link io.concord.jcache.api.UnsupportedKeyException}.
+ *
  * <p>{@code retrieve} never blocks a thread; code that depends on its result runs on the manager's executor. All other methods
  * wait for the cluster, at most {@code concord.client.timeout-millis}, unless {@link CacheSettings#awaitWrites} says otherwise.
  */
@@ -41,7 +44,10 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         super(settings.allowNullValues());
         this.name = cache.getName();
         this.resolver = given.tagResolver();
-        this.reach = new Reach(new StoredEntries(cache, settings, new TaggedWrites()), outage);
+        this.reach = new Reach(
+                new StoredEntries(cache, settings, new TaggedWrites()),
+                outage,
+                new UnsupportedKeys(name, System::nanoTime));
         this.continuations = given.continuations();
         this.reads = new LoadingReads(reach, loads, this, continuations);
     }
@@ -74,6 +80,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     /** Returns how many changes failed after their transaction had committed. Each of them is logged. */
     public final long getFailuresAfterCommit() {
         return failuresAfterCommit.get();
+    }
+
+    /** Returns how many operations were skipped because their key cannot be stored. */
+    public final long getUnsupportedKeys() {
+        return reach.unsupported().count();
     }
 
     void failedAfterCommit() {

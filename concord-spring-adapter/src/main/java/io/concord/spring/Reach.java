@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
  * <p>With {@link Fallback#MISS}, only the operations that are under way when an outage begins wait in vain. After that, reads
  * find nothing immediately, and writes continue in the background. Once a second, a read also sends a probe to the cluster,
  * without waiting for the answer.
+ *
+ * <p>A key that the client cannot store has no entry in any JVM. Whatever the settings, reads of it miss and writes do nothing.
  */
 // Justification: the stages complete with null for an entry that does not exist.
 @SuppressWarnings("NullAway")
-record Reach(StoredEntries entries, Outage outage) {
+record Reach(StoredEntries entries, Outage outage, UnsupportedKeys unsupported) {
     private static final System.Logger LOG = System.getLogger(Reach.class.getName());
 
     private boolean isForgiving() {
@@ -59,7 +61,7 @@ record Reach(StoredEntries entries, Outage outage) {
         }
     }
 
-    /** Returns the stage, with {@code substitute} as its result if the cluster is unavailable and the fallback is a miss. */
+    /** Returns the stage, with {@code substitute} as its result if the failure counts as a miss. */
     <T> CompletionStage<T> forgiving(CompletionStage<T> stage, T substitute) {
         return stage.whenComplete((done, failure) -> {
                     if (failure == null) {
@@ -72,6 +74,9 @@ record Reach(StoredEntries entries, Outage outage) {
     }
 
     private boolean isForgiven(Throwable failure) {
+        if (unsupported.recorded(failure)) {
+            return true;
+        }
         var forgiven = isForgiving() && Outage.isUnavailable(failure);
         if (forgiven && !(Stages.cause(failure).getCause() instanceof InterruptedException)) {
             outage.began(name(), failure);
@@ -110,7 +115,7 @@ record Reach(StoredEntries entries, Outage outage) {
                 outage.ended();
             } else if (Outage.isUnavailable(failure)) {
                 outage.began(name(), failure);
-            } else {
+            } else if (!unsupported.recorded(failure)) {
                 LOG.log(Level.WARNING, "cache '" + name() + "': a write failed", Stages.cause(failure));
             }
         });

@@ -2,10 +2,12 @@ package io.concord.spring;
 
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UndecodableException;
+import io.concord.jcache.api.UnsupportedKeyException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param tagged tracks writes with tags
  */
 // Justification: the stages complete with null for an entry that does not exist, which the interface, made for JSR-107,
-// does not
-// declare.
+// does not declare.
 @SuppressWarnings("NullAway")
 record StoredEntries(ConcordCache<Object, Object> cache, CacheSettings settings, TaggedWrites tagged) {
 
@@ -38,7 +39,7 @@ record StoredEntries(ConcordCache<Object, Object> cache, CacheSettings settings,
 
     /** Completes with null if the key does not exist. */
     CompletionStage<@Nullable Object> getAsync(Object key) {
-        return cache.getAsync(stored(key))
+        return staged(() -> cache.getAsync(stored(key)))
                 .exceptionallyCompose(failure -> isMiss(failure)
                         ? CompletableFuture.completedFuture(null)
                         : CompletableFuture.failedFuture(failure));
@@ -46,9 +47,9 @@ record StoredEntries(ConcordCache<Object, Object> cache, CacheSettings settings,
 
     /** @param tags all tags of the entry after this write */
     CompletionStage<?> put(Object key, Object value, Set<String> tags) {
-        return tags.isEmpty()
+        return staged(() -> tags.isEmpty()
                 ? cache.putAsync(stored(key), value)
-                : tagged.begun(cache.putTaggedAsync(stored(key), value, tags));
+                : tagged.begun(cache.putTaggedAsync(stored(key), value, tags)));
     }
 
     /** Completes with the existing entry, or with null if there was none and the value is now stored with these tags. */
@@ -58,9 +59,9 @@ record StoredEntries(ConcordCache<Object, Object> cache, CacheSettings settings,
 
     /** Creates the entry with a single request. Completes with whether the key did not exist, so that the value is now stored. */
     CompletionStage<Boolean> create(Object key, Object value, Set<String> tags) {
-        return tags.isEmpty()
+        return staged(() -> tags.isEmpty()
                 ? cache.putIfAbsentAsync(stored(key), value)
-                : tagged.begun(cache.putIfAbsentTaggedAsync(stored(key), value, tags));
+                : tagged.begun(cache.putIfAbsentTaggedAsync(stored(key), value, tags)));
     }
 
     private CompletionStage<@Nullable Object> storedOrExisting(
@@ -89,7 +90,7 @@ record StoredEntries(ConcordCache<Object, Object> cache, CacheSettings settings,
     }
 
     CompletionStage<Boolean> remove(Object key) {
-        return cache.removeAsync(stored(key));
+        return staged(() -> cache.removeAsync(stored(key)));
     }
 
     /** Removes all entries in one operation of the cluster. Completes with their number. */
@@ -97,6 +98,15 @@ record StoredEntries(ConcordCache<Object, Object> cache, CacheSettings settings,
         return settings.keyPrefix().isEmpty()
                 ? cache.removeAllAsync()
                 : cache.removeAllBeginningAsync(List.of(settings.keyPrefix()));
+    }
+
+    /** Turns the refusal of a key into a failed stage, so that {@link Reach} sees it. */
+    private static <T> CompletionStage<T> staged(Supplier<CompletionStage<T>> operation) {
+        try {
+            return operation.get();
+        } catch (UnsupportedKeyException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     private boolean isMiss(Throwable failure) {

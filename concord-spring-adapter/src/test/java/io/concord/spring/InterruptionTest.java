@@ -35,7 +35,11 @@ class InterruptionTest {
         cache.clear();
         var loads = new SingleLoads();
         var entries = new StoredEntries(cache.getNativeCache(), cache.getSettings(), new TaggedWrites());
-        var reads = new LoadingReads(new Reach(entries, new Outage(System::nanoTime)), loads, cache, Runnable::run);
+        var reads = new LoadingReads(
+                new Reach(entries, new Outage(System::nanoTime), new UnsupportedKeys("books", System::nanoTime)),
+                loads,
+                cache,
+                Runnable::run);
         late.hold(DataOperation.Put.class::isInstance);
         var thrown = new CompletableFuture<Throwable>();
         var loading = new Thread(() -> {

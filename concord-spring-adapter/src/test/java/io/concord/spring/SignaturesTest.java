@@ -15,14 +15,17 @@ import io.concord.spring.shop.SoldOut;
 import java.io.File;
 import java.math.BigDecimal;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.GregorianCalendar;
 import java.util.HashSet;
@@ -37,7 +40,10 @@ import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.DataFormatException;
@@ -76,6 +82,35 @@ class SignaturesTest {
             var manager = ConcordCacheManager.builder(memory.manager()).build();
             assertThat(answers(manager, calls)).isEqualTo(inMemory);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("withoutEquals")
+    void a_method_with_an_argument_without_equals_runs_as_with_the_in_memory_cache(Supplier<Object> argument) {
+        Function<Catalogue, String> alone = c -> c.byAnything(argument.get());
+        Function<Catalogue, String> beside = c -> c.byAnything(argument.get(), 1);
+        var calls = List.of(alone, alone, beside, beside);
+
+        var inMemory = answers(new ConcurrentMapCacheManager(), calls);
+
+        assertThat(inMemory).containsExactly("call 1", "call 2", "call 3", "call 4");
+        try (var memory = new MemoryManager()) {
+            var manager = ConcordCacheManager.builder(memory.manager()).build();
+            assertThat(answers(manager, calls)).isEqualTo(inMemory);
+        }
+    }
+
+    static Stream<Named<Supplier<Object>>> withoutEquals() {
+        return Stream.of(
+                Named.of("Object", Object::new),
+                Named.of("a class of the application", Catalogue::new),
+                Named.of("a Serializable class of the application", () -> new SoldOut("tea")),
+                Named.of("Pattern", () -> Pattern.compile("a+")),
+                Named.of("StringBuilder", StringBuilder::new),
+                Named.of("AtomicLong", AtomicLong::new),
+                Named.of("Stream", () -> Stream.of(1)),
+                Named.of("a lambda", () -> (Runnable) new Object()::notify),
+                Named.of("a list with an array", () -> List.of(new int[] {1})));
     }
 
     /** The annotation of JSR-107 can also cache exceptions. */
@@ -154,6 +189,31 @@ class SignaturesTest {
                         c -> c.byAnything(new GregorianCalendar(2026, 0, 32), 1),
                         c -> c.byAnything(new GregorianCalendar(2026, 1, 1), 1),
                         c -> c.byAnything(new GregorianCalendar(2026, 1, 2), 1)),
+                row(
+                        "BitSet, int",
+                        c -> c.byAnything(new BitSet(), 1),
+                        c -> c.byAnything(new BitSet(1_000), 1),
+                        c -> c.byAnything(BitSet.valueOf(new byte[] {1}), 1)),
+                row(
+                        "ByteBuffer",
+                        c -> c.byAnything(ByteBuffer.wrap(new byte[] {2})),
+                        c -> c.byAnything(ByteBuffer.wrap(new byte[] {1, 2}, 1, 1)),
+                        c -> c.byAnything(ByteBuffer.wrap(new byte[] {1, 2}))),
+                row(
+                        "InetSocketAddress",
+                        c -> c.byAnything(new InetSocketAddress(address("a.example"), 1)),
+                        c -> c.byAnything(new InetSocketAddress(address("b.example"), 1)),
+                        c -> c.byAnything(InetSocketAddress.createUnresolved("a.example", 1))),
+                row(
+                        "Map.Entry",
+                        c -> c.byAnything(Map.entry("a", 1)),
+                        c -> c.byAnything(new TreeMap<>(Map.of("a", 1)).firstEntry()),
+                        c -> c.byAnything(Map.of("a", 1))),
+                row(
+                        "a set with a comparator, int",
+                        c -> c.byNames(ImmutableSortedSet.copyOf(String.CASE_INSENSITIVE_ORDER, List.of("a", "B")), 1),
+                        c -> c.byNames(Set.of("a", "B"), 1),
+                        c -> c.byNames(ImmutableSortedSet.copyOf(String.CASE_INSENSITIVE_ORDER, List.of("a", "b")), 1)),
                 row(
                         "a list of 20,000 ids",
                         c -> c.byIds(LongStream.range(0, 20_000).boxed().toList(), "de"),

@@ -56,6 +56,11 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
                 .tags(getTagsWithCacheName())
                 .description("Entries that were removed from the cache " + name)
                 .register(registry);
+        FunctionCounter.builder("cache.unsupported.keys", cache, ConcordSpringCache::getUnsupportedKeys)
+                .tags(getTagsWithCacheName())
+                .description(
+                        "Operations of the cache " + name + " that were skipped because their key cannot be stored")
+                .register(registry);
         FunctionCounter.builder("cache.failures.after.commit", cache, ConcordSpringCache::getFailuresAfterCommit)
                 .tags(getTagsWithCacheName())
                 .description("Changes of the cache " + name + " that failed after their transaction had committed")

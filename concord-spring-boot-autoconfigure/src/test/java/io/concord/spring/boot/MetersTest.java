@@ -56,7 +56,7 @@ class MetersTest {
 
                     var registry = context.getBean(MeterRegistry.class);
                     assertThat(meters(registry, "cacheManager", "carts"))
-                            .contains("cache.failures.after.commit")
+                            .contains("cache.failures.after.commit", "cache.unsupported.keys")
                             .isEqualTo(meters(registry, "cacheManager", "books"));
                 });
     }

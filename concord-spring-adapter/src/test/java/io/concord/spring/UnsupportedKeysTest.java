@@ -1,0 +1,103 @@
+package io.concord.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.concord.jcache.api.UnsupportedKeyException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import javax.cache.CacheException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class UnsupportedKeysTest {
+    private final MemoryManager memory = new MemoryManager();
+
+    @AfterEach
+    void close() {
+        memory.close();
+    }
+
+    @ParameterizedTest
+    @MethodSource("keys")
+    void a_key_that_cannot_be_stored_is_never_cached(Object key, CacheSettings settings) {
+        var cache = cache(settings);
+        cache.put("alice", "tea");
+        assertThat(cache.get("alice", String.class)).isEqualTo("tea");
+
+        cache.put(key, "put");
+
+        assertThat(cache.get(key)).isNull();
+        assertThat(cache.retrieve(key).join()).isNull();
+        assertThat(cache.get(key, () -> "first")).isEqualTo("first");
+        assertThat(cache.retrieve(key, () -> CompletableFuture.completedFuture("second"))
+                        .join())
+                .isEqualTo("second");
+        assertThat(cache.evictIfPresent(key)).isFalse();
+        cache.evict(key);
+        assertThat(cache.getUnsupportedKeys()).as("a load reads and writes").isEqualTo(9);
+        assertThat(cache.getNativeCache()).hasSize(1);
+    }
+
+    static Stream<Arguments> keys() {
+        var defaults = CacheSettings.DEFAULTS;
+        return Stream.of(
+                Arguments.of(new Object(), defaults),
+                Arguments.of(new Object(), defaults.withKeyPrefix("shop").withTags("prices")),
+                Arguments.of(new Object(), defaults.withoutAwaitingWrites().withOnUnavailable(Fallback.MISS)),
+                Arguments.of(Named.of("too long", "x".repeat(600_000)), defaults));
+    }
+
+    @Test
+    void put_if_absent_fails_because_it_promises_an_entry() {
+        var cache = cache(CacheSettings.DEFAULTS);
+
+        assertThatExceptionOfType(UnsupportedKeyException.class)
+                .isThrownBy(() -> cache.putIfAbsent(new Object(), "tea"));
+    }
+
+    /** Another JVM may allow the class. Its entry would stay if the eviction were skipped. */
+    @Test
+    void a_key_that_only_lacks_a_setting_fails() {
+        var cache = cache(CacheSettings.DEFAULTS);
+
+        assertThatExceptionOfType(CacheException.class)
+                .isThrownBy(() -> cache.evict(Fallback.MISS))
+                .withMessageContaining("concord.client.serial-filter=io.concord.spring.Fallback");
+    }
+
+    @Test
+    void the_reason_is_logged_once_a_minute() {
+        var now = new AtomicLong();
+        var keys = new UnsupportedKeys("books", now::get);
+
+        try (var log = new LogLines(UnsupportedKeys.class)) {
+            keys.recorded(new UnsupportedKeyException("first"));
+            now.addAndGet(Duration.ofSeconds(59).toNanos());
+            keys.recorded(new UnsupportedKeyException("second"));
+            now.addAndGet(Duration.ofSeconds(1).toNanos());
+            keys.recorded(new UnsupportedKeyException("third"));
+
+            assertThat(log.lines())
+                    .containsExactly(
+                            "WARNING cache 'books': a call is not cached: first",
+                            "WARNING cache 'books': a call is not cached: third");
+        }
+    }
+
+    private ConcordSpringCache cache(CacheSettings settings) {
+        var manager = ConcordCacheManager.builder(memory.manager())
+                .cacheDefaults(settings)
+                .build();
+        var cache = Objects.requireNonNull(manager.getConcordCache("unsupported"));
+        cache.getNativeCache().clear();
+        return cache;
+    }
+}
