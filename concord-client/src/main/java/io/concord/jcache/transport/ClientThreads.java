@@ -7,6 +7,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -20,6 +21,7 @@ final class ClientThreads implements AutoCloseable {
     private static final int WORKERS = 2;
     private static final int CALLBACKS_MAX = 256;
     private static final long IDLE_SECONDS = 10;
+    private static final long EARLY_TASK_MILLIS = 200;
     private static final AtomicInteger CONNECTIONS = new AtomicInteger();
 
     private final int connection = CONNECTIONS.incrementAndGet();
@@ -27,6 +29,7 @@ final class ClientThreads implements AutoCloseable {
     private final ThreadPoolExecutor workers;
     private final ThreadPoolExecutor callbacks;
     private final ScheduledThreadPoolExecutor timer;
+    private final AtomicBoolean hasEarlyTask = new AtomicBoolean();
 
     ClientThreads() {
         // Justification of the three handlers: after close, a task runs on the thread that submits it, as do callbacks
@@ -63,9 +66,20 @@ final class ClientThreads implements AutoCloseable {
 
     Timer timer() {
         return (nanos, task) -> {
+            keepTimerAsleep();
             var scheduled = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
             return () -> scheduled.cancel(false);
         };
+    }
+
+    /**
+     * Schedules an empty task that comes before the deadlines of requests. The timer's thread wakes whenever a new task is the
+     * earliest one, which would otherwise be each request of a single caller.
+     */
+    private void keepTimerAsleep() {
+        if (!hasEarlyTask.get() && hasEarlyTask.compareAndSet(false, true)) {
+            timer.schedule(() -> hasEarlyTask.set(false), EARLY_TASK_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Returns a new thread for one subscription, which the caller starts. */
