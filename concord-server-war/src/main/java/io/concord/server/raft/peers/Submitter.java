@@ -55,7 +55,10 @@ public final class Submitter {
         this.commitNanos = commitNanos;
     }
 
-    /** Submits a command. The future completes normally or never, so the caller must cancel it at its own deadline. */
+    /**
+     * Submits a command. The future completes normally or never, so the caller must cancel it at its own deadline. It may complete
+     * on the replica's thread or on one of JGroups, so its callbacks must not wait.
+     */
     public CompletableFuture<Attempt> submit(byte[] command) {
         var current = leadership;
         var leader = current.leader();
@@ -88,7 +91,7 @@ public final class Submitter {
     void onAnswer(PeerMessage.Answer answer) {
         var entry = inFlight.get(answer.id());
         if (entry != null) {
-            executor.execute(() -> entry.result().complete(answer.attempt()));
+            entry.result().complete(answer.attempt());
         }
     }
 
@@ -104,15 +107,13 @@ public final class Submitter {
     /** @param whenApplied runs on the replica's thread, before the future completes */
     private CompletableFuture<Attempt> submitLocally(byte[] command, Runnable whenApplied) {
         var result = new CompletableFuture<Attempt>();
-        // Justification: the future completes on the executor, because its callbacks must not hold up the replica's
-        // thread.
         var begin = System.nanoTime();
         var taken = ownLog.test(command, outcome -> {
             if (outcome instanceof ProposalOutcome.Applied) {
                 commitNanos.accept(System.nanoTime() - begin);
                 whenApplied.run();
             }
-            executor.execute(() -> result.complete(attempt(outcome)));
+            result.complete(attempt(outcome));
         });
         if (!taken) {
             result.complete(new Attempt.Overloaded());

@@ -48,8 +48,7 @@ public final class Barrier {
     private void begin() {
         List<CompletableFuture<Long>> sharing;
         synchronized (this) {
-            if (waiting.isEmpty()) {
-                underWay = false;
+            if (!goesOn()) {
                 return;
             }
             sharing = waiting;
@@ -63,9 +62,17 @@ public final class Barrier {
                     joined.completeExceptionally(failure);
                 }
             });
-            // Not a direct call: rounds that end at once would pile up on the stack.
-            executor.execute(this::begin);
+            if (goesOn()) {
+                // Not a direct call: rounds that end at once would pile up on the stack.
+                executor.execute(this::begin);
+            }
         });
+    }
+
+    /** Returns whether callers wait for another round. If none does, the next caller starts one. */
+    private synchronized boolean goesOn() {
+        underWay = !waiting.isEmpty();
+        return underWay;
     }
 
     /** Starts a round. If it cannot start, it counts as failed and the barrier goes on. */

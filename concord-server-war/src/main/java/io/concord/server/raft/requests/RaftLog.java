@@ -86,7 +86,10 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
         this.barrier = barrier;
     }
 
-    /** Appends a command of this node itself. The limit of requests in flight does not apply to it. */
+    /**
+     * Appends a command of this node itself. The limit of requests in flight does not apply to it. Callbacks may run on the
+     * replica's thread, so they must not wait.
+     */
     public CompletableFuture<Reply> appendOwn(Command command, Deadline deadline) {
         return start(command, deadline).thenApply(Attempt.Applied::reply);
     }
