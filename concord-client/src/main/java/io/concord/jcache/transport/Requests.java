@@ -154,7 +154,9 @@ final class Requests implements AutoCloseable {
             synchronized (this) {
                 maybeCarriedOut = isIndeterminate;
             }
-            fail(Verdicts.refused(request.subject(), maybeCarriedOut, code, detail));
+            var failure = Verdicts.refused(request.subject(), maybeCarriedOut, code, detail);
+            // The current thread may read a standing connection, so the caller's code must not hold it.
+            environment.callbacks().execute(() -> fail(failure));
         }
 
         /** Ends the request without an answer. */
