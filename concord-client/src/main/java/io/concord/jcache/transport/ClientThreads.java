@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The daemon threads of one connection: workers for its queue, which never block, a timer, one thread for each subscription, and
- * callback threads. These complete stages, run the code that depends on them, and send and receive, because the JDK's HTTP client
+ * The daemon threads of one connection: workers for its queue, which never block, a timer, one thread for each subscription and
+ * each standing connection, and callback threads. These complete stages, run the code that depends on them, and send and receive, because the JDK's HTTP client
  * waits for DNS.
  */
 final class ClientThreads implements AutoCloseable {
@@ -26,6 +26,7 @@ final class ClientThreads implements AutoCloseable {
 
     private final int connection = CONNECTIONS.incrementAndGet();
     private final ThreadFactory watchers = named("watch");
+    private final ThreadFactory readers = named("reader");
     private final ThreadPoolExecutor workers;
     private final ThreadPoolExecutor callbacks;
     private final ScheduledThreadPoolExecutor timer;
@@ -85,6 +86,11 @@ final class ClientThreads implements AutoCloseable {
     /** Returns a new thread for one subscription, which the caller starts. */
     Thread watcher(Runnable task) {
         return watchers.newThread(task);
+    }
+
+    /** Returns a new thread for one standing connection, which the caller starts. */
+    Thread reader(Runnable task) {
+        return readers.newThread(task);
     }
 
     /** Returns an executor that starts a new thread for each task of the {@link Tunnel}, which limits their number. */

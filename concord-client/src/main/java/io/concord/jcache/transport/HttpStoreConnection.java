@@ -53,7 +53,11 @@ public final class HttpStoreConnection implements StoreConnection {
         http = new HttpExchange(settings.transport(), tls, routing, threads);
         standing = settings.standingConnection()
                 ? Optional.of(new StandingExchange(
-                        http, threads, environment, settings.transport().connectTimeout()))
+                        http,
+                        new Handshake(routing, tls),
+                        threads,
+                        environment,
+                        settings.transport().connectTimeout()))
                 : Optional.empty();
         Exchange exchange = standing.isPresent() ? standing.get() : http;
         tokens = TokenSource.of(settings.token(), threads.callbacks(), System::nanoTime);

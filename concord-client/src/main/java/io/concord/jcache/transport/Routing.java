@@ -1,6 +1,5 @@
 package io.concord.jcache.transport;
 
-import io.concord.core.protocol.Routes;
 import io.concord.jcache.settings.ClientSettings;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,6 +42,19 @@ final class Routing extends ProxySelector implements AutoCloseable {
         return names.lookUp(firstHost(uri));
     }
 
+    boolean hasProxy() {
+        return proxy.isPresent();
+    }
+
+    /** Returns where a socket for this endpoint must connect: to the proxy if there is one. May wait for DNS. */
+    InetSocketAddress firstHop(URI endpoint) {
+        var host = firstHost(endpoint);
+        int port = proxy.map(InetSocketAddress::getPort).orElse(port(endpoint));
+        return names.fallback(host)
+                .map(address -> new InetSocketAddress(address, port))
+                .orElseGet(() -> new InetSocketAddress(host, port));
+    }
+
     @Override
     public List<Proxy> select(URI uri) {
         var via = names.fallback(firstHost(uri))
@@ -63,21 +75,19 @@ final class Routing extends ProxySelector implements AutoCloseable {
 
     /**
      * Returns the proxy that leads to this address. Every server accepts a plain request in the form for proxies (RFC 9112
-     * §3.2.2). For TLS and WebSockets, the HTTP client asks for a tunnel, which a server refuses.
+     * §3.2.2). For TLS, the HTTP client asks for a tunnel, which a server refuses.
      */
     private Optional<InetSocketAddress> detour(URI uri, InetAddress address) {
         if (proxy.isPresent()) {
             return Optional.of(new InetSocketAddress(address, proxy.get().getPort()));
         }
-        return isSecure(uri) || uri.getPath().equals(Routes.CONNECTION)
-                ? tunnel.entrance()
-                : Optional.of(new InetSocketAddress(address, port(uri)));
+        return isSecure(uri) ? tunnel.entrance() : Optional.of(new InetSocketAddress(address, port(uri)));
     }
 
     /** Returns the last address of the endpoint with this {@code host:port}; empty for any other, and while DNS works. */
     private Optional<InetSocketAddress> destination(String authority) {
         return endpoints.stream()
-                .filter(endpoint -> authority.equals(endpoint.getHost() + ":" + port(endpoint)))
+                .filter(endpoint -> authority.equals(hostAndPort(endpoint)))
                 .findFirst()
                 .flatMap(endpoint -> names.fallback(endpoint.getHost())
                         .map(address -> new InetSocketAddress(address, port(endpoint))));
@@ -87,14 +97,18 @@ final class Routing extends ProxySelector implements AutoCloseable {
         return proxy.map(InetSocketAddress::getHostString).orElse(uri.getHost());
     }
 
-    private static int port(URI uri) {
+    static String hostAndPort(URI uri) {
+        return uri.getHost() + ":" + port(uri);
+    }
+
+    static int port(URI uri) {
         if (uri.getPort() >= 0) {
             return uri.getPort();
         }
         return isSecure(uri) ? HTTPS_PORT : HTTP_PORT;
     }
 
-    private static boolean isSecure(URI uri) {
+    static boolean isSecure(URI uri) {
         return uri.getScheme().equals("https");
     }
 }

@@ -6,24 +6,26 @@ import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.Socket;
 import java.net.http.HttpTimeoutException;
-import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A WebSocket that carries requests to one endpoint, several at once (docs/batch-format.md). It ends for good when it breaks.
+ * One thread reads the answers and completes their futures.
  */
-final class StandingConnection implements WebSocket.Listener {
+final class StandingConnection {
     /** Interval of pings. Proxies close a silent connection, most of them after a minute. */
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -35,59 +37,64 @@ final class StandingConnection implements WebSocket.Listener {
 
     private static final System.Logger LOG = System.getLogger(StandingConnection.class.getName());
 
+    private final Socket socket;
+    private final Handshake.Opened opened;
+    private final FrameWriter writer;
     private final ClientThreads threads;
     private final Consumer<StandingConnection> whenEnded;
     private final Map<Long, Request> underWay = new ConcurrentHashMap<>();
-
-    /** The frames of a message that has not arrived completely. Only the listener's methods use it. */
-    private final ByteArrayOutputStream message = new ByteArrayOutputStream();
-
-    private volatile @Nullable WebSocket socket;
-    private volatile boolean heard;
+    private volatile boolean heard = true;
 
     // Guarded by this.
-    private CompletableFuture<WebSocket> written = new CompletableFuture<>();
     private Optional<String> token;
     private long requests;
     private boolean leaving;
     private boolean ended;
 
-    /** A request without an answer yet. */
-    private static final class Request {
-        private final CompletableFuture<Optional<Answer>> answer = new CompletableFuture<>();
-        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        private final long bytesMax;
-        private final BiFunction<ConnectionAnswer, byte[], Answer> reader;
-        private volatile boolean maybeSent;
-
-        /** @param reader reads the answer, of which it gets the last part and the whole body */
-        Request(long bytesMax, BiFunction<ConnectionAnswer, byte[], Answer> reader) {
-            this.bytesMax = bytesMax;
-            this.reader = reader;
-        }
-    }
+    /**
+     * A request without an answer yet.
+     *
+     * @param reader reads the answer, of which it gets the last part and the whole body
+     */
+    private record Request(
+            FrameWriter.Outgoing message,
+            long bytesMax,
+            BiFunction<ConnectionAnswer, byte[], Answer> reader,
+            ByteArrayOutputStream body,
+            CompletableFuture<Optional<Answer>> answer) {}
 
     /**
-     * @param token with which the connection is opened
+     * @param socket the plain socket below TLS, because closing that one never waits
+     * @param token with which the connection was opened
      * @param whenEnded is called once, when the connection cannot be used any more
      */
-    StandingConnection(ClientThreads threads, Optional<String> token, Consumer<StandingConnection> whenEnded) {
+    StandingConnection(
+            Socket socket,
+            Handshake.Opened opened,
+            ClientThreads threads,
+            Optional<String> token,
+            Consumer<StandingConnection> whenEnded) {
+        this.socket = socket;
+        this.opened = opened;
+        this.writer = new FrameWriter(opened.out(), threads.callbacks(), failure -> end(Reasons.of(failure)));
         this.threads = threads;
         this.token = token;
         this.whenEnded = whenEnded;
     }
 
-    /** Begins to use the WebSocket, which is open. */
-    void begin(WebSocket opened) {
-        socket = opened;
-        heard = true;
-        synchronized (this) {
-            if (ended) {
-                opened.abort();
+    /** Reads answers until the connection ends. */
+    void read() {
+        var frames = new Frames(new DataInputStream(opened.in()), MESSAGE_BYTES_MAX);
+        try {
+            ping();
+            while (!socket.isClosed()) {
+                receive(frames.read());
             }
-            written.complete(opened);
+        } catch (IOException | RuntimeException e) {
+            end(Reasons.of(e));
+        } finally {
+            end("the thread that reads the connection has failed");
         }
-        ping();
     }
 
     /**
@@ -96,15 +103,12 @@ final class StandingConnection implements WebSocket.Listener {
      * @return never fails; completes with an empty result if the server has certainly not received the batch
      */
     CompletableFuture<Optional<Answer>> post(Optional<String> current, Exchange.Post post) {
-        return send(current, post, 0, new Request(post.answerBytesMax(), AnswerReader::read));
+        return send(current, post, 0, AnswerReader::read);
     }
 
     /** Returns whether the server takes single requests, and not too many requests are under way. */
     boolean takesSingleRequests() {
-        var opened = socket;
-        return opened != null
-                && opened.getSubprotocol().equals(SingleRequest.SUBPROTOCOL)
-                && underWay.size() < UNDER_WAY_MAX;
+        return opened.takesSingleRequests() && underWay.size() < UNDER_WAY_MAX;
     }
 
     /**
@@ -116,40 +120,41 @@ final class StandingConnection implements WebSocket.Listener {
     CompletableFuture<Optional<Answer>> send(
             Optional<String> current, SingleRequest single, long timeoutNanos, long heldNanos) {
         var post = new Exchange.Post(single.encode(), timeoutNanos, HttpExchange.ANSWER_BYTES_MAX);
-        return send(current, post, heldNanos, new Request(post.answerBytesMax(), AnswerReader::readOther));
+        return send(current, post, heldNanos, AnswerReader::readOther);
     }
 
     private CompletableFuture<Optional<Answer>> send(
-            Optional<String> current, Exchange.Post post, long heldNanos, Request request) {
+            Optional<String> current,
+            Exchange.Post post,
+            long heldNanos,
+            BiFunction<ConnectionAnswer, byte[], Answer> reader) {
+        var answer = new CompletableFuture<Optional<Answer>>();
         long number;
-        CompletableFuture<WebSocket> sent;
         synchronized (this) {
             if (ended || leaving) {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
             requests++;
             number = requests;
-            underWay.put(number, request);
-            var message = new ConnectionRequest(
+            var request = new ConnectionRequest(
                     number,
                     post.timeoutMillis(),
                     0,
                     current.filter(next -> !token.equals(current)).orElse(""),
                     ByteBuffer.wrap(post.body()));
             token = current;
-            sent = write(request, message.encode());
+            var message = writer.message(Frames.BINARY, request.encode());
+            underWay.put(
+                    number, new Request(message, post.answerBytesMax(), reader, new ByteArrayOutputStream(), answer));
+            message.queue();
         }
-        sent.whenComplete((opened, failure) -> {
-            if (failure != null) {
-                threads.callbacks().execute(() -> end(Reasons.of(failure)));
-            }
-        });
+        writer.flush();
         var timeout = threads.timer()
                 .after(
                         post.timeoutNanos() + heldNanos + HttpExchange.GRACE_NANOS,
-                        () -> threads.callbacks().execute(() -> giveUp(number, request)));
-        request.answer.whenComplete((answer, never) -> timeout.run());
-        return request.answer;
+                        () -> threads.callbacks().execute(() -> giveUp(number, answer)));
+        answer.whenComplete((given, never) -> timeout.run());
+        return answer;
     }
 
     /** Refuses further requests, and closes the connection when the others are answered. */
@@ -169,68 +174,34 @@ final class StandingConnection implements WebSocket.Listener {
             ended = true;
         }
         LOG.log(Level.DEBUG, () -> "a standing connection has ended: " + reason);
-        var opened = socket;
-        if (opened != null) {
-            opened.abort();
-        }
+        writer.close();
+        Tunnel.close(socket);
         whenEnded.accept(this);
         for (var request : underWay.values()) {
-            // Read after the abort: a request that has not been sent by now will never be sent.
-            request.answer.complete(
-                    request.maybeSent ? Optional.of(new Answer.NotServed(reason, true)) : Optional.empty());
+            var maybeSent = request.message().maybeSent();
+            request.answer().complete(maybeSent ? Optional.of(new Answer.NotServed(reason, true)) : Optional.empty());
         }
         underWay.clear();
     }
 
-    @Override
-    public void onOpen(WebSocket opened) {
-        opened.request(Long.MAX_VALUE);
-    }
-
-    @Override
-    public @Nullable CompletionStage<?> onBinary(WebSocket opened, ByteBuffer data, boolean last) {
+    private void receive(Frames.Message message) {
         heard = true;
-        var bytes = new byte[data.remaining()];
-        data.get(bytes);
-        message.writeBytes(bytes);
-        if (message.size() > MESSAGE_BYTES_MAX) {
-            end("the endpoint has sent a message of more than " + MESSAGE_BYTES_MAX + " bytes");
-        } else if (last) {
-            var whole = message.toByteArray();
-            message.reset();
-            receive(whole);
+        if (message.opcode() == Frames.BINARY) {
+            receive(message.payload());
+        } else if (message.opcode() == Frames.CLOSE) {
+            end("the server has closed the connection" + closeReason(ByteBuffer.wrap(message.payload())));
+        } else if (message.opcode() == Frames.PING && writer.waiting() < UNDER_WAY_MAX) {
+            writer.message(Frames.PONG, message.payload()).send();
         }
-        return null;
     }
 
-    @Override
-    public @Nullable CompletionStage<?> onPong(WebSocket opened, ByteBuffer data) {
-        heard = true;
-        return null;
-    }
-
-    @Override
-    public @Nullable CompletionStage<?> onClose(WebSocket opened, int code, String reason) {
-        end("the server has closed the connection (" + code + " " + Escaped.text(reason) + ")");
-        return null;
-    }
-
-    @Override
-    public void onError(WebSocket opened, Throwable failure) {
-        end(Reasons.of(failure));
-    }
-
-    /** Adds the frames of a message to those that wait to be written. The JDK writes one at a time. */
-    private CompletableFuture<WebSocket> write(Request request, byte[] whole) {
-        for (int at = 0; at < whole.length; at += ConnectionRequest.FRAME_BYTES_MAX) {
-            int end = Math.min(whole.length, at + ConnectionRequest.FRAME_BYTES_MAX);
-            var frame = ByteBuffer.wrap(whole, at, end - at);
-            written = written.thenCompose(opened -> {
-                request.maybeSent = true;
-                return opened.sendBinary(frame, end == whole.length);
-            });
+    private static String closeReason(ByteBuffer payload) {
+        if (payload.remaining() < Character.BYTES) {
+            return "";
         }
-        return written;
+        int code = payload.getChar();
+        return " (" + code + " "
+                + Escaped.text(StandardCharsets.UTF_8.decode(payload).toString()) + ")";
     }
 
     private void receive(byte[] whole) {
@@ -245,15 +216,18 @@ final class StandingConnection implements WebSocket.Listener {
         if (request == null) {
             return;
         }
+        request.message().wasRead();
         var bytes = new byte[part.body().remaining()];
         part.body().get(bytes);
-        request.body.writeBytes(bytes);
-        long bytesMax = BoundedBody.limit(part.status(), request.bytesMax);
-        if (request.body.size() > bytesMax) {
+        var body = request.body();
+        body.writeBytes(bytes);
+        long bytesMax = BoundedBody.limit(part.status(), request.bytesMax());
+        if (body.size() > bytesMax) {
             end(BoundedBody.tooLong("more than " + bytesMax + " bytes", bytesMax));
         } else if (part.last()) {
+            var answer = request.reader().apply(part, body.toByteArray());
             underWay.remove(part.number());
-            request.answer.complete(Optional.of(request.reader.apply(part, request.body.toByteArray())));
+            request.answer().complete(Optional.of(answer));
             endIfUnused();
         }
     }
@@ -262,9 +236,9 @@ final class StandingConnection implements WebSocket.Listener {
      * Stops waiting for an answer. The outcome is unknown even if the request still waits to be sent, because it cannot be
      * withdrawn.
      */
-    private void giveUp(long number, Request request) {
+    private void giveUp(long number, CompletableFuture<Optional<Answer>> answer) {
         underWay.remove(number);
-        request.answer.complete(
+        answer.complete(
                 Optional.of(new Answer.NotServed(Reasons.of(new HttpTimeoutException("no answer in time")), true)));
     }
 
@@ -280,18 +254,12 @@ final class StandingConnection implements WebSocket.Listener {
 
     /** Sends a ping again and again, and ends the connection if the server was silent since the last one. */
     private void ping() {
-        var opened = socket;
-        synchronized (this) {
-            if (ended || opened == null) {
-                return;
-            }
-        }
-        if (!heard) {
+        if (heard && !socket.isClosed()) {
+            heard = false;
+            threads.timer().after(PING_NANOS, () -> threads.callbacks().execute(this::ping));
+            writer.message(Frames.PING, new byte[0]).send();
+        } else {
             end("it does not answer a ping");
-            return;
         }
-        heard = false;
-        opened.sendPing(ByteBuffer.allocate(0));
-        threads.timer().after(PING_NANOS, () -> threads.callbacks().execute(this::ping));
     }
 }

@@ -2,15 +2,14 @@ package io.concord.jcache.transport;
 
 import io.concord.core.operation.Outcome;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchOutcome;
-import io.concord.core.protocol.batch.SingleRequest;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
-import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends batches and single requests over a standing connection to each endpoint that serves. The connection opens beside the
- * first batches, which go by HTTP, so no request waits for it. While there is none, because the server is older or a proxy does
+ * first requests, which go by HTTP, so no request waits for it. While there is none, because the server is older or a proxy does
  * not allow it, everything goes by HTTP.
  */
 final class StandingExchange implements Exchange, AutoCloseable {
@@ -29,6 +28,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
     private static final long REST_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
     private final HttpExchange http;
+    private final Handshake handshake;
     private final ClientThreads threads;
     private final TransportEnvironment environment;
     private final Duration connectTimeout;
@@ -37,8 +37,13 @@ final class StandingExchange implements Exchange, AutoCloseable {
     private volatile boolean closed;
 
     StandingExchange(
-            HttpExchange http, ClientThreads threads, TransportEnvironment environment, Duration connectTimeout) {
+            HttpExchange http,
+            Handshake handshake,
+            ClientThreads threads,
+            TransportEnvironment environment,
+            Duration connectTimeout) {
         this.http = http;
+        this.handshake = handshake;
         this.threads = threads;
         this.environment = environment;
         this.connectTimeout = connectTimeout;
@@ -49,19 +54,22 @@ final class StandingExchange implements Exchange, AutoCloseable {
     public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
         var line = lines.computeIfAbsent(endpoint, Line::new);
         var connection = line.connection();
-        return connection == null
-                ? line.postByHttp(token, post)
-                : line.exchange(connection, connection.post(token, post), () -> line.postByHttp(token, post));
+        Supplier<CompletableFuture<Answer>> byHttp = () -> line.openAfter(http.post(endpoint, token, post), token);
+        return connection == null ? byHttp.get() : line.exchange(connection, connection.post(token, post), byHttp);
     }
 
     @Override
     public CompletableFuture<Answer> send(
             URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos) {
-        var line = lines.get(endpoint);
-        var connection = line == null ? null : line.connection();
         var single = request.forConnection();
-        Supplier<CompletableFuture<Answer>> byHttp = () -> http.send(endpoint, token, request, timeoutNanos, heldNanos);
-        return line == null || connection == null || single.isEmpty() || !connection.takesSingleRequests()
+        if (single.isEmpty()) {
+            return http.send(endpoint, token, request, timeoutNanos, heldNanos);
+        }
+        var line = lines.computeIfAbsent(endpoint, Line::new);
+        var connection = line.connection();
+        Supplier<CompletableFuture<Answer>> byHttp =
+                () -> line.openAfter(http.send(endpoint, token, request, timeoutNanos, heldNanos), token);
+        return connection == null || !connection.takesSingleRequests()
                 ? byHttp.get()
                 : line.exchange(connection, connection.send(token, single.get(), timeoutNanos, heldNanos), byHttp);
     }
@@ -110,7 +118,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
 
         // Guarded by this.
         private @Nullable StandingConnection connection;
-        private boolean opening;
+        private @Nullable Socket opening;
         private int failures;
         private long restsUntilNanos = environment.nanoTime().getAsLong();
 
@@ -157,61 +165,69 @@ final class StandingExchange implements Exchange, AutoCloseable {
             }
         }
 
-        CompletableFuture<Answer> postByHttp(Optional<String> token, Post post) {
-            return http.post(endpoint, token, post).thenApply(answer -> {
-                if (isServing(answer) && isDue()) {
-                    open(token);
+        /** Opens a connection if the answer to an HTTP request shows that the node serves. */
+        CompletableFuture<Answer> openAfter(CompletableFuture<Answer> byHttp, Optional<String> token) {
+            return byHttp.thenApply(answer -> {
+                if (isServing(answer)) {
+                    openIfDue(token);
                 }
                 return answer;
             });
         }
 
         void close() {
-            var open = connection();
+            StandingConnection open;
+            synchronized (this) {
+                if (opening != null) {
+                    Tunnel.close(opening);
+                }
+                open = connection;
+            }
             if (open != null) {
                 open.end("the connection is closed");
             }
         }
 
-        private synchronized boolean isDue() {
-            var due = connection == null && !opening && environment.nanoTime().getAsLong() - restsUntilNanos >= 0;
-            opening |= due;
-            return due;
-        }
-
-        private void open(Optional<String> token) {
-            var client = http.client();
-            if (client == null) {
+        private synchronized void openIfDue(Optional<String> token) {
+            if (closed
+                    || connection != null
+                    || opening != null
+                    || environment.nanoTime().getAsLong() - restsUntilNanos < 0) {
                 return;
             }
-            var next = new StandingConnection(threads, token, this::drop);
-            var builder =
-                    client.newWebSocketBuilder().connectTimeout(connectTimeout).subprotocols(SingleRequest.SUBPROTOCOL);
-            token.ifPresent(given -> builder.header("Authorization", "Bearer " + given));
-            var scheme = endpoint.getScheme().equals("https") ? "wss" : "ws";
-            builder.buildAsync(URI.create(scheme + "://" + endpoint.getRawAuthority() + Routes.CONNECTION), next)
-                    .whenComplete((socket, failure) -> opened(next, socket, failure));
+            var socket = new Socket(Proxy.NO_PROXY);
+            try {
+                threads.reader(() -> open(socket, token).ifPresent(StandingConnection::read))
+                        .start();
+                opening = socket;
+            } catch (OutOfMemoryError noThread) {
+                notOpened(socket, noThread);
+            }
         }
 
-        private void opened(StandingConnection next, @Nullable WebSocket socket, @Nullable Throwable failure) {
-            if (socket == null) {
-                LOG.log(
-                        Level.DEBUG,
-                        () -> "requests to " + endpoint + " go by HTTP: "
-                                + Reasons.of(Objects.requireNonNull(failure)));
-            }
-            synchronized (this) {
-                opening = false;
-                if (socket == null) {
-                    rest();
-                    return;
+        private Optional<StandingConnection> open(Socket socket, Optional<String> token) {
+            var timeout = threads.timer().after(connectTimeout.toNanos(), () -> Tunnel.close(socket));
+            try {
+                var next = new StandingConnection(
+                        socket, handshake.open(socket, endpoint, token), threads, token, this::drop);
+                synchronized (this) {
+                    opening = null;
+                    connection = next;
                 }
-                connection = next;
+                return Optional.of(next);
+            } catch (IOException | RuntimeException e) {
+                notOpened(socket, e);
+                return Optional.empty();
+            } finally {
+                timeout.run();
             }
-            next.begin(socket);
-            if (closed) {
-                close();
-            }
+        }
+
+        private synchronized void notOpened(Socket socket, Throwable failure) {
+            LOG.log(Level.DEBUG, () -> "requests to " + endpoint + " go by HTTP: " + Reasons.of(failure));
+            Tunnel.close(socket);
+            opening = null;
+            rest();
         }
 
         private void rest() {

@@ -1,9 +1,7 @@
 package io.concord.jcache.transport;
 
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class Tunnel implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Tunnel.class.getName());
     private static final Pattern CONNECT = Pattern.compile("CONNECT (\\S+) HTTP/");
-    private static final int HEAD_BYTES_MAX = 4_096;
     private static final int CONNECTIONS_MAX = 512;
     private static final int HEAD_MILLIS_MAX = 10_000;
     private static final int UNUSED_MILLIS_MAX = 60_000;
@@ -124,7 +121,7 @@ final class Tunnel implements AutoCloseable {
         try (caller;
                 server) {
             caller.setSoTimeout(HEAD_MILLIS_MAX);
-            var status = connect(server, head(caller.getInputStream()));
+            var status = connect(server, HttpHead.read(caller.getInputStream()));
             caller.getOutputStream().write(("HTTP/1.1 " + status + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
             if (server.isConnected()) {
                 caller.setSoTimeout(0);
@@ -139,8 +136,8 @@ final class Tunnel implements AutoCloseable {
     }
 
     /** Returns the status of the answer. */
-    private String connect(Socket server, String head) {
-        var request = CONNECT.matcher(head);
+    private String connect(Socket server, HttpHead head) {
+        var request = CONNECT.matcher(head.firstLine());
         var destination =
                 request.lookingAt() ? destinations.apply(request.group(1)) : Optional.<InetSocketAddress>empty();
         if (destination.isEmpty()) {
@@ -154,19 +151,6 @@ final class Tunnel implements AutoCloseable {
         }
     }
 
-    /** Reads the head of a request, and no byte after it. */
-    private static String head(InputStream in) throws IOException {
-        var head = new StringBuilder();
-        while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
-            int octet = in.read();
-            if (octet < 0 || head.length() == HEAD_BYTES_MAX) {
-                throw new EOFException("the head of the request has no end");
-            }
-            head.append((char) octet);
-        }
-        return head.toString();
-    }
-
     /** Copies until either connection ends, and closes both. */
     private static void copy(Socket from, Socket to) {
         try (from;
@@ -178,7 +162,7 @@ final class Tunnel implements AutoCloseable {
         }
     }
 
-    private static void close(Closeable socket) {
+    static void close(Closeable socket) {
         try {
             socket.close();
         } catch (IOException e) {

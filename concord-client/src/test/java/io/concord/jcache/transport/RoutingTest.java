@@ -17,6 +17,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -60,6 +61,27 @@ class RoutingTest {
 
         assertThat(list(right, Optional.of(ofName))).isEqualTo(new Answer.Responded('"' + right.getAuthority() + '"'));
         assertThat(list(wrong, Optional.of(ofAddress)).toString()).contains("issued for another host name");
+        assertThat(handshake(right, Optional.of(ofName), Optional.empty())).isTrue();
+        assertThatIOException()
+                .isThrownBy(() -> handshake(wrong, Optional.of(ofAddress), Optional.empty()))
+                .withMessageContaining("matching " + HOST);
+    }
+
+    @Test
+    void a_websocket_passes_the_configured_proxy_unless_that_refuses() throws IOException {
+        var port = named(opened(SocketServer.start(new FakeStore()))).getPort();
+        var server = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        var tunnel = opened(new Tunnel(
+                target -> Optional.of(server).filter(any -> target.equals("allowed.invalid:80")),
+                Duration.ofMinutes(1),
+                threads.tunnels()));
+        var proxy = tunnel.entrance().map(entrance -> InetSocketAddress.createUnresolved(HOST, entrance.getPort()));
+
+        assertThat(handshake(URI.create("http://allowed.invalid"), Optional.empty(), proxy))
+                .isTrue();
+        assertThatIOException()
+                .isThrownBy(() -> handshake(URI.create("http://other.invalid"), Optional.empty(), proxy))
+                .withMessageContaining("403");
     }
 
     @Test
@@ -112,6 +134,16 @@ class RoutingTest {
         return exchange.send(
                         endpoint, Optional.empty(), Request.get("a list", Routes.KV), TimeUnit.MINUTES.toNanos(1), 0)
                 .join();
+    }
+
+    /** Opens a WebSocket, and returns whether it takes single requests. */
+    private boolean handshake(URI endpoint, Optional<SSLContext> tls, Optional<InetSocketAddress> proxy)
+            throws IOException {
+        try (var socket = new Socket()) {
+            return new Handshake(duringOutage(endpoint, proxy), tls)
+                    .open(socket, endpoint, Optional.empty())
+                    .takesSingleRequests();
+        }
     }
 
     private Routing duringOutage(URI endpoint, Optional<InetSocketAddress> proxy) {

@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
@@ -60,7 +61,11 @@ final class SocketServer implements AutoCloseable {
         /** Answers 401. */
         REFUSE_TOKEN,
         /** Answers 503, like a node without a leader. */
-        REFUSE_SERVICE
+        REFUSE_SERVICE,
+        /** Answers 409, as for a lock that is held. */
+        REFUSE_LOCK,
+        /** Sends a ping, and answers only after its pong. */
+        PING_FIRST
     }
 
     private final FakeStore store;
@@ -76,6 +81,7 @@ final class SocketServer implements AutoCloseable {
     private final List<String> tokens = new CopyOnWriteArrayList<>();
     private volatile boolean upgrades = true;
     private volatile boolean takesSingleRequests = true;
+    private volatile boolean stallsHandshakes;
     private volatile boolean serves = true;
 
     private SocketServer(FakeStore store, ServerSocketFactory sockets, String scheme) throws IOException {
@@ -105,6 +111,11 @@ final class SocketServer implements AutoCloseable {
     /** Refuses WebSockets from now on, like an older server. */
     void refuseUpgrades() {
         upgrades = false;
+    }
+
+    /** Answers no handshake from now on. */
+    void stallHandshakes() {
+        stallsHandshakes = true;
     }
 
     /** Takes only batches on new standing connections from now on, like an older server. */
@@ -172,6 +183,10 @@ final class SocketServer implements AutoCloseable {
                 var isHandshake = head.containsKey("upgrade");
                 if (isHandshake) {
                     handshakes.incrementAndGet();
+                }
+                if (isHandshake && stallsHandshakes) {
+                    in.readAllBytes();
+                    return;
                 }
                 if (isHandshake && upgrades) {
                     open(head, out);
@@ -260,7 +275,7 @@ final class SocketServer implements AutoCloseable {
                 default -> {
                     message.writeBytes(payload);
                     if (first >= 0x80) {
-                        if (!answer(ConnectionRequest.decode(message.toByteArray()), out)) {
+                        if (!answer(ConnectionRequest.decode(message.toByteArray()), in, out)) {
                             return;
                         }
                         message.reset();
@@ -285,7 +300,7 @@ final class SocketServer implements AutoCloseable {
         return payload;
     }
 
-    private boolean answer(ConnectionRequest request, DataOutputStream out) throws IOException {
+    private boolean answer(ConnectionRequest request, DataInputStream in, DataOutputStream out) throws IOException {
         byConnection.incrementAndGet();
         if (!request.token().isEmpty()) {
             tokens.add(request.token());
@@ -302,6 +317,16 @@ final class SocketServer implements AutoCloseable {
             answer(request, 503, "{\"code\":\"cluster-not-ready\"}".getBytes(StandardCharsets.US_ASCII), out);
             return true;
         }
+        if (plan == Plan.REFUSE_LOCK) {
+            answer(request, 409, "{\"code\":\"lock-held\"}".getBytes(StandardCharsets.US_ASCII), out);
+            return true;
+        }
+        if (plan == Plan.PING_FIRST) {
+            write(out, PING, new byte[] {7});
+            if (!awaitPong(in, out)) {
+                return false;
+            }
+        }
         var single = SingleRequest.decode(request.body());
         if (single.isPresent()) {
             var way =
@@ -317,6 +342,14 @@ final class SocketServer implements AutoCloseable {
         }
         answer(request, 200, outcomes, out);
         return true;
+    }
+
+    /** Returns whether the next pong repeats the ping. */
+    private static boolean awaitPong(DataInputStream in, DataOutputStream out) throws IOException {
+        while ((in.readUnsignedByte() & 0xf) == PING) {
+            write(out, PONG, payload(in));
+        }
+        return Arrays.equals(payload(in), new byte[] {7});
     }
 
     private static void answer(ConnectionRequest request, int status, byte[] body, DataOutputStream out)

@@ -35,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,70 @@ class StandingExchangeTest {
         assertThat(answer(client, transaction(1))).isEqualTo("\"connection POST \"");
         assertThat(answer(client, transaction(SingleRequest.BODY_BYTES_MAX + 1)))
                 .isEqualTo("\"http\"");
+    }
+
+    @Test
+    void single_requests_alone_open_a_connection() throws IOException {
+        var server = opened(SocketServer.start(store));
+        var client = opened(HttpStoreConnection.open(settings(server), Exceptions::of));
+
+        await().atMost(TIMEOUT).until(() -> answer(client, lock()).startsWith("\"connection"));
+
+        assertThat(server.handshakes()).isOne();
+    }
+
+    @Test
+    void code_that_handles_a_refusal_may_wait_for_another_answer() throws IOException {
+        var server = opened(SocketServer.start(store));
+        var client = connected(server, settings(server));
+        var caller = Thread.currentThread();
+
+        // The caller's own thread runs the handler if the refusal comes first.
+        var second = await().atMost(TIMEOUT)
+                .pollInSameThread()
+                .until(
+                        () -> {
+                            server.plan(SocketServer.Plan.REFUSE_LOCK);
+                            return client.send(lock())
+                                    .exceptionally(refusal ->
+                                            Thread.currentThread() == caller ? "" : answer(client, transaction(1)))
+                                    .join();
+                        },
+                        answer -> !answer.isEmpty());
+
+        assertThat(second).startsWith("\"connection");
+    }
+
+    @Test
+    void a_ping_of_the_server_is_answered() throws IOException {
+        var server = opened(SocketServer.start(store));
+        var client = connected(server, settings(server));
+
+        server.plan(SocketServer.Plan.PING_FIRST);
+
+        assertThat(answer(client, lock())).startsWith("\"connection");
+    }
+
+    @Test
+    void an_interrupted_caller_does_not_close_the_connection_of_all() throws IOException {
+        var server = opened(SocketServer.start(store));
+        var client = connected(server, settings(server));
+
+        Thread.currentThread().interrupt();
+        var sent = client.send(lock());
+        assertThat(Thread.interrupted()).isTrue();
+
+        assertThat(sent.join()).startsWith("\"connection");
+    }
+
+    @Test
+    @Tag("long")
+    void a_handshake_without_an_answer_is_given_up_and_tried_again() throws IOException {
+        var server = opened(SocketServer.start(store));
+        server.stallHandshakes();
+        var client = opened(HttpStoreConnection.open(settings(server), Exceptions::of));
+
+        await().atMost(TIMEOUT).until(() -> !reconnected(server, client) && server.handshakes() > 1);
     }
 
     @Test
