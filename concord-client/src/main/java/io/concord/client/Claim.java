@@ -52,7 +52,7 @@ final class Claim {
     /** Joins the queue. The future can be cancelled. */
     CompletableFuture<HeldLock> begin() {
         var open = client.registrations().add(() -> {
-            boolean isWaiting = result.completeExceptionally(ConcordClient.closed());
+            boolean isWaiting = !result.isDone() && result.completeExceptionally(ConcordClient.closed());
             var waiting = place;
             // The client ends its leases, and with them their places.
             return isWaiting && term instanceof Term.Fixed && waiting != null

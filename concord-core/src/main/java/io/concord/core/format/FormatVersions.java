@@ -77,10 +77,12 @@ public final class FormatVersions {
      * @throws FormatException if no level of this release has this version
      */
     public int readable(Format format, int found) {
-        if (levels.stream().noneMatch(versions -> versions.getOrDefault(format, 0) == found)) {
-            throw FormatException.unknownVersion(format.text(), found, newest(format));
+        for (var versions : levels) {
+            if (versions.getOrDefault(format, 0) == found) {
+                return found;
+            }
         }
-        return found;
+        throw FormatException.unknownVersion(format.text(), found, newest(format));
     }
 
     private static void requireEveryFormat(Map<Format, Integer> versions) {

@@ -59,7 +59,12 @@ public record Membership(@Nullable UUID cluster, List<Voter> voters, int formatL
     }
 
     public Optional<Voter> voter(String id) {
-        return voters.stream().filter(voter -> voter.id().equals(id)).findFirst();
+        for (var voter : voters) {
+            if (voter.id().equals(id)) {
+                return Optional.of(voter);
+            }
+        }
+        return Optional.empty();
     }
 
     public boolean hasVoter(String id) {

@@ -1,6 +1,5 @@
 package io.concord.server.raft.replica;
 
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +28,9 @@ final class Proposals {
 
     /** Reports all proposals of earlier terms as lost, because this member no longer leads in those terms. */
     void loseAllBefore(long term) {
-        var lost = byIndex.entrySet().stream()
-                .filter(entry -> entry.getValue().term() < term)
-                .map(Map.Entry::getKey)
-                .toList();
-        for (var index : lost) {
-            var pending = byIndex.remove(index);
-            if (pending != null) {
-                pending.whenDecided().accept(new ProposalOutcome.Lost());
-            }
+        // Terms never decrease along the log, so the oldest proposals come first.
+        while (!byIndex.isEmpty() && byIndex.firstEntry().getValue().term() < term) {
+            byIndex.pollFirstEntry().getValue().whenDecided().accept(new ProposalOutcome.Lost());
         }
     }
 }

@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Reads what all resources of the store need from a request: deadline, permissions and request id. */
 public final class Requests {
@@ -47,14 +48,23 @@ public final class Requests {
     }
 
     private Duration timeout(String text) {
+        return allowed(Durations.parse(text).orElseThrow(() -> invalidTimeout(text, Durations.EXAMPLES)), () -> text);
+    }
+
+    /** @param text returns the timeout as the caller wrote it */
+    private Duration allowed(Duration timeout, Supplier<String> text) {
         var max = config.requestTimeoutMax();
-        var parameter = "query parameter '" + QueryParameters.TIMEOUT + "' is '" + Escaped.text(text) + "'; ";
-        var timeout = Durations.parse(text).orElseThrow(() -> RequestFailure.invalid(parameter + Durations.EXAMPLES));
         if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(max) > 0) {
-            throw RequestFailure.invalid(parameter + "it must be more than 0 and at most " + max.toMillis()
-                    + "ms (concord.request.timeout-millis-max)");
+            throw invalidTimeout(
+                    text.get(),
+                    "it must be more than 0 and at most " + max.toMillis() + "ms (concord.request.timeout-millis-max)");
         }
         return timeout;
+    }
+
+    private static RequestFailure invalidTimeout(String text, String rule) {
+        return RequestFailure.invalid(
+                "query parameter '" + QueryParameters.TIMEOUT + "' is '" + Escaped.text(text) + "'; " + rule);
     }
 
     /**
@@ -75,7 +85,9 @@ public final class Requests {
      * @param lastMillis the instant, in milliseconds since the epoch; 0 for none
      */
     public Deadline writeDeadline(long timeoutMillis, long lastMillis) {
-        var timeout = timeoutMillis == 0 ? config.requestTimeout() : timeout(timeoutMillis + "ms");
+        var timeout = timeoutMillis == 0
+                ? config.requestTimeout()
+                : allowed(Duration.ofMillis(timeoutMillis), () -> timeoutMillis + "ms");
         var last = lastMillis == 0 ? Optional.<Instant>empty() : Optional.of(Instant.ofEpochMilli(lastMillis));
         return notAfter(last, Deadline.in(timeout));
     }
