@@ -18,7 +18,11 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
+import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchRequest;
+import io.concord.core.protocol.batch.ConnectionAnswer;
+import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.operation.Exceptions;
@@ -30,6 +34,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,8 +42,12 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,17 +138,61 @@ class StandingConnectionIT {
     /** Otherwise the client would send all single requests by HTTP, and no other test would notice. */
     @Test
     void a_handshake_shows_that_the_connection_supports_single_requests() {
-        var socket = HttpClient.newHttpClient()
-                .newWebSocketBuilder()
-                .header("Authorization", "Bearer " + cluster.tokens().mint("alice", TokenGroup.WRITER, TIMEOUT))
-                .subprotocols(SingleRequest.SUBPROTOCOL)
-                .buildAsync(
-                        URI.create("ws://" + cluster.endpoint("n1").getAuthority() + Routes.CONNECTION),
-                        new WebSocket.Listener() {})
-                .join();
+        var socket = socket(new WebSocket.Listener() {});
 
         assertThat(socket.getSubprotocol()).isEqualTo(SingleRequest.SUBPROTOCOL);
         socket.abort();
+    }
+
+    /** The node sends a further ping only if the container has passed on the pong. Without that, answers would just be slower. */
+    @Test
+    void the_node_receives_pongs_also_between_the_frames_of_a_request() {
+        var pings = new AtomicInteger();
+        var statuses = new LinkedBlockingQueue<Integer>();
+        var socket = socket(new WebSocket.Listener() {
+            @Override
+            public @Nullable CompletionStage<?> onPing(WebSocket from, ByteBuffer data) {
+                pings.incrementAndGet();
+                from.request(1);
+                return null;
+            }
+
+            @Override
+            public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {
+                var message = new byte[data.remaining()];
+                data.get(message);
+                statuses.add(ConnectionAnswer.decode(message).status());
+                from.request(1);
+                return null;
+            }
+        });
+        var batch = BatchCodec.encode(new BatchRequest(List.of(new BatchOperation.Get(name("absent"), false))));
+        var request = new ConnectionRequest(1, 0, 0, "", ByteBuffer.wrap(batch)).encode();
+
+        try {
+            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
+                socket.sendBinary(ByteBuffer.wrap(request, 0, 10), false).join();
+                // Fails if the JDK answers a ping at the same time.
+                socket.sendPong(ByteBuffer.allocate(Long.BYTES))
+                        .exceptionally(busy -> socket)
+                        .join();
+                socket.sendBinary(ByteBuffer.wrap(request, 10, request.length - 10), true)
+                        .join();
+                assertThat(statuses.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(200);
+                return pings.get() > 2;
+            });
+        } finally {
+            socket.abort();
+        }
+    }
+
+    private WebSocket socket(WebSocket.Listener listener) {
+        return HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .header("Authorization", "Bearer " + cluster.tokens().mint("alice", TokenGroup.WRITER, TIMEOUT))
+                .subprotocols(SingleRequest.SUBPROTOCOL)
+                .buildAsync(URI.create("ws://" + cluster.endpoint("n1").getAuthority() + Routes.CONNECTION), listener)
+                .join();
     }
 
     @Test
