@@ -1,5 +1,6 @@
 package io.concord.benchmarks;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 
@@ -21,9 +22,9 @@ final class Callers {
     private final int[] counts;
     private final CountDownLatch ended;
 
-    private Callers(int callers, long seconds, Step step) {
+    private Callers(int callers, Duration time, Step step) {
         this.step = step;
-        this.endNanos = System.nanoTime() + seconds * 1_000_000_000L;
+        this.endNanos = System.nanoTime() + time.toNanos();
         this.nanos = new long[callers][];
         this.counts = new int[callers];
         this.ended = new CountDownLatch(callers);
@@ -31,7 +32,11 @@ final class Callers {
 
     /** Runs the callers for some seconds. Fails if one of them fails. */
     static ClosedLoop.Result run(int callers, long seconds, Step step) {
-        var all = new Callers(callers, seconds, step);
+        return run(callers, Duration.ofSeconds(seconds), step);
+    }
+
+    static ClosedLoop.Result run(int callers, Duration time, Step step) {
+        var all = new Callers(callers, time, step);
         var begin = System.nanoTime();
         for (var caller = 0; caller < callers; caller++) {
             var number = caller;

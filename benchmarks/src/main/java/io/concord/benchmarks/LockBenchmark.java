@@ -3,11 +3,13 @@ package io.concord.benchmarks;
 import io.concord.client.Concord;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -17,11 +19,16 @@ import java.util.stream.Stream;
 public final class LockBenchmark {
     private static final int CONTENDERS = Integer.getInteger("benchmark.contenders", 64);
     /** Servers that have just started compile their code while they answer the first thousands of requests. */
-    private static final long WARM_UP_SECONDS = Long.getLong("benchmark.warm-up-seconds", 35);
+    private static final Duration WARM_UP = Duration.ofSeconds(Long.getLong("benchmark.warm-up-seconds", 35));
 
-    private static final long SECONDS = Long.getLong("benchmark.seconds", 2);
-    /** The stores take turns, because the speed of a virtual machine changes within minutes. */
-    private static final int ROUNDS = Integer.getInteger("benchmark.rounds", 9);
+    /** The stores take short turns, because the speed of a virtual machine changes within seconds. */
+    private static final Duration TURN_OF_ONE = Duration.ofMillis(200);
+
+    /** Longer, because each caller waits for all others. */
+    private static final Duration TURN_OF_ALL = Duration.ofSeconds(2);
+
+    private static final int ROUNDS_OF_ONE = 3 * CONTENDERS;
+    private static final int ROUNDS_OF_ALL = 9;
 
     private static final Duration WAIT = Duration.ofMinutes(5);
 
@@ -61,44 +68,52 @@ public final class LockBenchmark {
         var sessions = new TreeMap<String, List<Session>>();
         try {
             stores.forEach((store, connecting) -> sessions.put(
-                    store, Stream.generate(connecting).limit(CONTENDERS).toList()));
+                    store,
+                    new ArrayList<>(
+                            Stream.generate(connecting).limit(CONTENDERS).toList())));
             for (var ofStore : sessions.values()) {
-                lock(ofStore, CONTENDERS, WARM_UP_SECONDS);
-                lock(ofStore, 1, WARM_UP_SECONDS);
+                lock(ofStore, CONTENDERS, WARM_UP);
+                lock(ofStore, 1, WARM_UP);
             }
-            measure(sessions, 1);
-            measure(sessions, CONTENDERS);
+            measure(sessions, 1, ROUNDS_OF_ONE, TURN_OF_ONE);
+            measure(sessions, CONTENDERS, ROUNDS_OF_ALL, TURN_OF_ALL);
         } finally {
             sessions.values().forEach(ofStore -> ofStore.forEach(Session::close));
         }
     }
 
-    private static void measure(Map<String, List<Session>> sessions, int callers) {
+    private static void measure(Map<String, List<Session>> sessions, int callers, int rounds, Duration turn) {
         var results = new TreeMap<String, List<ClosedLoop.Result>>();
-        for (int round = 0; round < ROUNDS; round++) {
-            sessions.forEach((store, ofStore) ->
-                    results.computeIfAbsent(store, first -> new ArrayList<>()).add(lock(ofStore, callers, SECONDS)));
+        for (int round = 0; round < rounds; round++) {
+            for (var store : sessions.keySet()) {
+                results.computeIfAbsent(store, first -> new ArrayList<>())
+                        .add(lock(sessions.get(store), callers, turn));
+                // A client chooses its member at random, and the leader is faster. So a single caller uses each client
+                // in turn.
+                Collections.rotate(sessions.get(store), 1);
+            }
         }
-        results.forEach((store, rounds) -> print(store, callers, rounds));
+        results.forEach((store, turns) -> print(store, callers, turns, results.getOrDefault("Concord", turns)));
     }
 
-    private static ClosedLoop.Result lock(List<Session> sessions, int callers, long seconds) {
+    private static ClosedLoop.Result lock(List<Session> sessions, int callers, Duration time) {
         return Callers.run(
-                callers, seconds, (caller, number) -> sessions.get(caller).lockAndUnlock("benchmark-" + callers));
+                callers, time, (caller, number) -> sessions.get(caller).lockAndUnlock("benchmark-" + callers));
     }
 
-    /** Prints the round with the median rate, and the lowest and the highest rate. */
-    private static void print(String store, int callers, List<ClosedLoop.Result> rounds) {
-        rounds.sort(Comparator.comparingDouble(ClosedLoop.Result::perSecond));
-        var median = rounds.get(rounds.size() / 2);
+    /** Prints the mean of all turns, and in how many rounds Concord was faster. */
+    private static void print(
+            String store, int callers, List<ClosedLoop.Result> turns, List<ClosedLoop.Result> ofConcord) {
+        long lost = IntStream.range(0, turns.size())
+                .filter(round ->
+                        turns.get(round).perSecond() < ofConcord.get(round).perSecond())
+                .count();
         System.out.printf(
-                "%-10s %4d callers   %,8.0f locks/s (%,.0f to %,.0f)   p50 %,8.2f ms   p99 %,8.2f ms%n",
+                "%-10s %4d callers   %,8.0f locks/s   p50 %,8.2f ms%s%n",
                 store,
                 callers,
-                median.perSecond(),
-                rounds.get(0).perSecond(),
-                rounds.get(rounds.size() - 1).perSecond(),
-                median.p50Micros() / 1e3,
-                median.p99Micros() / 1e3);
+                turns.stream().collect(Collectors.averagingDouble(ClosedLoop.Result::perSecond)),
+                turns.stream().collect(Collectors.averagingDouble(ClosedLoop.Result::p50Micros)) / 1e3,
+                store.equals("Concord") ? "" : "   slower than Concord in " + lost + " of " + turns.size() + " rounds");
     }
 }
