@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which thread writes a message. */
+/** Tests which thread writes a message. */
 class FrameWriterTest {
     private static final int HEAD_BYTES = 8;
 

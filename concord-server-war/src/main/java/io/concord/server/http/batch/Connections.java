@@ -21,7 +21,7 @@ public final class Connections implements AutoCloseable {
     private static final long THREAD_IDLE_SECONDS = 10;
     private static final long CLOSE_SECONDS = 2;
 
-    /** Fewer than {@link #THREADS}, because each may cost a thread that closes connections. */
+    /** Fewer than {@link #THREADS}, because a held send can block the thread that closes its connection. */
     private static final int DIRECT_SENDS_MAX = 2;
 
     private final DirectSends.Shared directSends =

@@ -20,7 +20,7 @@ final class DirectSends {
 
     static final int MESSAGE_BYTES_MAX = UNREAD_BYTES_MAX / 4;
 
-    /** What the frame and TLS add to a message, at most. */
+    /** Maximum number of bytes that the frame and TLS add to a message. */
     private static final int OVERHEAD_BYTES = 64;
 
     private static final long HELD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -35,7 +35,7 @@ final class DirectSends {
     private @Nullable ByteBuffer unansweredPing;
 
     /**
-     * What all connections of a node share.
+     * The state that all connections of a node share.
      *
      * @param permits one for each thread that may send directly. They limit the harm if a buffer is full nevertheless, for example
      *     with the container's pongs.

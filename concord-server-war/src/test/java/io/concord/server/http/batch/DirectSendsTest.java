@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
-/** When a message must not be sent directly. {@link ConnectionTest} has the pings. */
+/** Tests the limits of direct sends. {@link ConnectionTest} tests the pings. */
 class DirectSendsTest {
     private static final byte[] SHORT = new byte[100];
 

@@ -95,7 +95,7 @@ final class FakeSession {
         return proxy(RemoteEndpoint.Async.class, this::sent);
     }
 
-    /** Returns what sends messages to this client on the current thread. */
+    /** Returns the endpoint that sends messages to this client on the current thread. */
     RemoteEndpoint.Basic basicRemote() {
         return proxy(RemoteEndpoint.Basic.class, this::sentDirectly);
     }
