@@ -6,6 +6,7 @@ import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.batch.Connections;
 import io.concord.server.http.callers.Callers;
+import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.ops.ClusterEvents;
 import io.concord.server.ops.EventMetrics;
 import io.concord.server.ops.NodeGauges;
@@ -23,7 +24,9 @@ import io.concord.server.service.DiagnosisService;
 import io.concord.server.service.MemoryGuard;
 import io.concord.server.service.NodeDiagnosis;
 import io.concord.server.service.RecentTimes;
+import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.RevocationService;
+import io.concord.server.service.ScratchStore;
 import io.concord.server.service.SigningKeyLookup;
 import io.concord.server.service.StoreLimits;
 import io.concord.server.service.StoreService;
@@ -66,6 +69,8 @@ public class ConcordServer {
     private @Nullable TokenKeys tokenKeys;
     private @Nullable AuditLog audit;
     private @Nullable RateLimits rates;
+    private @Nullable Callers callers;
+    private @Nullable NodeWarmUp warmUp;
 
     /** Starts the node. If that fails, logs the reason in one message and ends the process. */
     void start(
@@ -113,6 +118,8 @@ public class ConcordServer {
             gauges.watch(access);
             gauges.watch(node.disk());
             gauges.watch(read, BuildVersion.read());
+            callers = callers(read, log);
+            warmUp = NodeWarmUp.start(read, node, callers.warmUpToken());
         } catch (InvalidConfigurationException | NodeStartException | UncheckedIOException e) {
             LOG.log(Level.ERROR, e.getMessage());
             FailedStart.exit(e);
@@ -148,6 +155,9 @@ public class ConcordServer {
 
     @PreDestroy
     void stop() {
+        if (warmUp != null) {
+            warmUp.requests().close();
+        }
         if (connectionsEnd != null) {
             connectionsEnd.close();
         }
@@ -300,12 +310,27 @@ public class ConcordServer {
     @Produces
     @Singleton
     Callers callers() {
-        var log = node().log();
-        var access = config().access();
-        var own = new OwnTokens(config().clusterName(), access.clockSkew(), new SigningKeyLookup(log)::find);
-        var proofs = new SecretProofs(
-                access.tokensSecret().map(TokenSecret::new), config().clusterName(), access.clockSkew());
-        return new Callers(access, config().https().clients(), log, own, proofs, Clock.systemUTC());
+        return started(callers);
+    }
+
+    @Produces
+    @Singleton
+    WarmUp warmUp() {
+        return started(warmUp).requests();
+    }
+
+    @Produces
+    @Singleton
+    ScratchStore scratch() {
+        return started(warmUp).store();
+    }
+
+    private static Callers callers(NodeConfig config, ReplicatedLog log) {
+        var access = config.access();
+        var own = new OwnTokens(config.clusterName(), access.clockSkew(), new SigningKeyLookup(log)::find);
+        var proofs =
+                new SecretProofs(access.tokensSecret().map(TokenSecret::new), config.clusterName(), access.clockSkew());
+        return new Callers(access, config.https().clients(), log, own, proofs, Clock.systemUTC());
     }
 
     @Produces

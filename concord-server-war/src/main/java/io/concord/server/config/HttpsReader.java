@@ -21,9 +21,11 @@ final class HttpsReader {
     private static final int NO_PORT = -1;
 
     private final ConfigValues values;
+    private final int plainPort;
 
     HttpsReader(ConfigValues values) {
         this.values = values;
+        this.plainPort = (int) values.number(ConfigKey.HTTP_PORT, NO_PORT, HostPort.PORT_MAX);
     }
 
     /** Reads the settings and reports all problems with them. */
@@ -41,16 +43,21 @@ final class HttpsReader {
                 clients());
     }
 
+    /** Reads the settings of the warm-up, which uses the port for plain HTTP. */
+    WarmUpSettings warmUp() {
+        var timeMax = Duration.ofMillis(values.number(ConfigKey.WARM_UP_MILLIS_MAX, 0, 600_000));
+        return WarmUpSettings.of(timeMax, values.value(ConfigKey.HTTP_HOST), plainPort);
+    }
+
     /** Reports plain HTTP that other machines can reach, unless it is allowed: it exposes tokens and values on the network. */
     private void checkPlainPort(boolean allowed) {
         var host = values.value(ConfigKey.HTTP_HOST);
-        var port = values.number(ConfigKey.HTTP_PORT, NO_PORT, HostPort.PORT_MAX);
-        if (port == NO_PORT || isLoopback(ConfigKey.HTTP_HOST, host) || allowed) {
+        if (plainPort == NO_PORT || isLoopback(ConfigKey.HTTP_HOST, host) || allowed) {
             return;
         }
         values.problems()
                 .add(ConfigKey.HTTP_HOST.key() + " is '" + host
-                        + "', where other machines can reach plain HTTP on port " + port
+                        + "', where other machines can reach plain HTTP on port " + plainPort
                         + "; use HTTPS for them (" + ConfigKey.HTTPS_HOST.key() + "=" + host + " with "
                         + ConfigKey.HTTPS_KEYSTORE.key() + ") and leave plain HTTP on loopback or switch it off ("
                         + ConfigKey.HTTP_PORT.key() + "=-1), or set " + ConfigKey.HTTP_PLAIN_ALLOWED.key()

@@ -1,6 +1,7 @@
 package io.concord.server.ops;
 
 import io.concord.server.http.problems.Problem;
+import io.concord.server.http.requests.RequestContext;
 import io.concord.server.http.requests.RequestMeter;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.Dependent;
@@ -44,7 +45,7 @@ public class RequestMetricsFilter implements ContainerRequestFilter, ContainerRe
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-        if (request.getProperty(STARTED) instanceof Long started) {
+        if (request.getProperty(STARTED) instanceof Long started && !RequestContext.isWarmUp(http)) {
             var elapsed = Duration.ofNanos(System.nanoTime() - started);
             // The raw path, because JAX-RS may turn it into something that is not a URI.
             meter.finished(request.getMethod(), http.getRequestURI(), operation(), result(response), elapsed);

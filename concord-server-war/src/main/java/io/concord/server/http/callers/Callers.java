@@ -33,6 +33,7 @@ public final class Callers {
     private final OwnTokens own;
     private final SecretProofs proofs;
     private final Clock clock;
+    private final WarmUpToken warmUpToken = new WarmUpToken();
     private final CallerCache cache = new CallerCache(TOKENS_MAX);
 
     public Callers(
@@ -48,6 +49,11 @@ public final class Callers {
         this.own = own;
         this.proofs = proofs;
         this.clock = clock;
+    }
+
+    /** Returns the token that identifies the requests of this node's warm-up. */
+    public WarmUpToken warmUpToken() {
+        return warmUpToken;
     }
 
     /**
@@ -99,6 +105,9 @@ public final class Callers {
     }
 
     private Caller known(HttpServletRequest request, HttpServletResponse response) {
+        if (warmUpToken.admits(request)) {
+            return Caller.WARM_UP;
+        }
         if (!access.enabled()) {
             CrossSite.refuse(request);
             return Caller.ANONYMOUS;

@@ -15,11 +15,13 @@ import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.http.requests.FakeExchange;
+import io.concord.server.service.ScratchStore;
 import io.concord.server.service.rate.RateSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -239,6 +241,7 @@ class BatchEndpointTest {
     private BatchEndpoint endpoint(RateSettings rates) {
         var endpoint = new BatchEndpoint();
         endpoint.store = node.store();
+        endpoint.scratch = new ScratchStore(deadline -> CompletableFuture.completedFuture(null));
         endpoint.config = node.config();
         endpoint.batches = node.batches();
         endpoint.calls = node.calls(rates);
