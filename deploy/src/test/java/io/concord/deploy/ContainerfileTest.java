@@ -98,6 +98,17 @@ class ContainerfileTest {
         assertThat(options.lines()).contains("-XX:G1HeapRegionSize=4m");
     }
 
+    @Test
+    void the_image_has_the_compiler_commands_of_the_archive() throws IOException {
+        var shipped = Project.text(Project.SERVER_XML.resolveSibling("jvm.options"))
+                .lines()
+                .filter(line -> line.startsWith("-XX:CompileCommand="))
+                .toList();
+
+        assertThat(Project.text(Project.DEPLOY.resolve("container/jvm.options")).lines())
+                .containsSequence(shipped);
+    }
+
     /** Load balancers keep connections for up to 620 seconds. If the server closed one first, a request on it would fail. */
     @Test
     void the_server_keeps_idle_connections_longer_than_load_balancers() throws IOException {
