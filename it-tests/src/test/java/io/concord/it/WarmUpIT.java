@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.concord.cli.dev.keys.TokenGroup;
 import java.nio.file.Files;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the warm-up of a real node. Only a real server shows that JAX-RS and CDI give its requests the scratch store. The node is
  * not shared, because the test needs a store and metrics that no other request has touched.
  */
+@Tag("long")
 @BesideSharedCluster
 class WarmUpIT {
     @Test

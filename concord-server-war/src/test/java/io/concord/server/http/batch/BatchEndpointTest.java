@@ -13,6 +13,7 @@ import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.batch.BatchRequest;
+import io.concord.server.TestWrites;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.http.requests.FakeExchange;
 import io.concord.server.service.ScratchStore;
@@ -62,6 +63,30 @@ class BatchEndpointTest {
                 .allSatisfy(reply -> assertThat(reply.outcome()).isInstanceOf(DataOutcome.Found.class));
         assertThat(exchange.completions()).isOne();
         assertThat(node.finished()).containsExactly("POST " + path + " execute ok");
+    }
+
+    @Test
+    void a_batch_of_the_warm_up_writes_to_the_scratch_store_and_is_neither_counted_nor_limited() {
+        var callers = node.callers();
+        var authorization = callers.warmUpToken().issue();
+        var endpoint = endpoint(RateSettings.NONE);
+        endpoint.calls = node.calls(new RateSettings(1, 0, 1), callers);
+
+        for (var key : List.of("alice", "bob")) {
+            var put = TestWrites.put(key, "hello", key);
+            var write = new BatchOperation.Write(put.origin().requestId(), 0, (DataOperation.Change) put.operation());
+            var exchange = batch(PATH, BatchCodec.encode(new BatchRequest(List.of(write))));
+            serve(endpoint, exchange.with("Authorization", authorization));
+
+            assertThat(exchange.status()).isEqualTo(200);
+            assertThat(BatchCodec.decodeResponse(exchange.body())
+                            .replies()
+                            .get(0)
+                            .outcome())
+                    .isInstanceOf(DataOutcome.Written.class);
+        }
+        assertThat(node.log().localView().revision()).isZero();
+        assertThat(node.finished()).isEmpty();
     }
 
     @Test
