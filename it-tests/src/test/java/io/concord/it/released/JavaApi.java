@@ -9,10 +9,8 @@ import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
+import com.tngtech.archunit.core.domain.properties.HasTypeParameters;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.concord.jcache.api.ConcordCache;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,17 +24,29 @@ import java.util.stream.Stream;
  * are not on the class path here.
  */
 final class JavaApi {
-    /** The modules of the public packages, by package. */
+    /** The package with the public API of each module. It includes all subpackages that are not {@link #INTERNAL}. */
     private static final Map<String, String> MODULES = Map.of(
-            "io.concord.client", "concord-client",
-            "io.concord.client.config", "concord-client",
-            "io.concord.config", "concord-config",
-            "io.concord.openfeature", "concord-openfeature",
-            "io.concord.jcache", "concord-client",
-            "io.concord.jcache.api", "concord-client",
-            "io.concord.spring", "concord-spring-adapter",
-            "io.concord.spring.boot", "concord-spring-boot-autoconfigure",
-            "io.concord.server.events", "concord-server-war");
+            "concord-client", "io.concord",
+            "concord-config", "io.concord",
+            "concord-openfeature", "io.concord",
+            "concord-shedlock", "io.concord",
+            "concord-spring-adapter", "io.concord",
+            "concord-spring-boot-autoconfigure", "io.concord",
+            "concord-spring-cloud", "io.concord",
+            "concord-spring-integration", "io.concord",
+            "concord-spring-session", "io.concord",
+            "concord-server-war", "io.concord.server.events");
+
+    /** Packages whose classes are public only for the other packages of the client. */
+    private static final Set<String> INTERNAL = Set.of(
+            "io.concord.jcache.codec",
+            "io.concord.jcache.event",
+            "io.concord.jcache.management",
+            "io.concord.jcache.near",
+            "io.concord.jcache.operation",
+            "io.concord.jcache.processor",
+            "io.concord.jcache.settings",
+            "io.concord.jcache.transport");
 
     /** Interfaces that users call but do not implement. They may get new methods. */
     private static final Set<String> IMPLEMENTED_HERE = Set.of(
@@ -63,29 +73,26 @@ final class JavaApi {
     private JavaApi() {}
 
     static Stream<String> facts() {
-        var types = ArchConfiguration.withThreadLocalScope(JavaApi::imported).stream()
-                .filter(JavaApi::isPublic);
-        // The value of a constant is compiled into the programs that use it.
-        var constants = Stream.of("io.concord.jcache.api.ConcordCache has ABSENT = " + ConcordCache.ABSENT);
-        return Stream.concat(types.flatMap(JavaApi::facts), constants);
+        return ArchConfiguration.withThreadLocalScope(JavaApi::imported).stream()
+                .filter(type -> isPublic(type) && !INTERNAL.contains(type.getPackageName()))
+                .flatMap(JavaApi::facts);
     }
 
     /** Imports the classes without resolving what their code calls, which would take most of the time. */
     private static JavaClasses imported(ArchConfiguration configuration) {
         configuration.setProperty("import.dependencyResolutionProcess.maxIterationsForAccessesToTypes", "0");
         configuration.setProperty("import.dependencyResolutionProcess.maxIterationsForAnnotationTypes", "0");
-        var files = MODULES.entrySet().stream().flatMap(JavaApi::files).toList();
-        return new ClassFileImporter().importPaths(files);
+        return new ClassFileImporter()
+                .importPaths(MODULES.entrySet().stream().map(JavaApi::directory).toList());
     }
 
-    private static Stream<Path> files(Map.Entry<String, String> entry) {
-        var directory = Path.of("..", entry.getValue(), "target", "classes")
-                .resolve(entry.getKey().replace('.', '/'));
-        try (var files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(".class")).toList().stream();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private static Path directory(Map.Entry<String, String> module) {
+        var directory = Path.of("..", module.getKey(), "target", "classes")
+                .resolve(module.getValue().replace('.', '/'));
+        if (Files.notExists(directory)) {
+            throw new IllegalStateException(directory + " does not exist; build the module first, with -am");
         }
+        return directory;
     }
 
     private static boolean isPublic(JavaClass type) {
@@ -103,24 +110,42 @@ final class JavaApi {
         var parts = Stream.concat(
                         Stream.of(type),
                         Stream.concat(type.getAllRawSuperclasses().stream(), type.getAllRawInterfaces().stream()))
-                .filter(part -> part.getPackageName().startsWith("io.concord."))
+                .filter(JavaApi::isOurs)
                 .toList();
         var facts = Stream.of(
                 Stream.of("is " + kind(type)),
+                typeParameters(type).map(parameters -> "has the type parameters " + parameters),
                 isOpen(type) ? Stream.of("can be extended") : Stream.<String>of(),
                 parts.stream().flatMap(JavaApi::supertypes).map(above -> "extends " + above),
                 type.getConstructors().stream()
-                        .filter(constructor -> isVisible(constructor) && !isMadeByBoot(type))
+                        .filter(JavaApi::isVisible)
                         .map(constructor -> "has " + signature("new", constructor)),
                 parts.stream()
                         .flatMap(part -> part.getFields().stream())
                         .filter(JavaApi::isVisible)
-                        .map(JavaApi::field),
+                        .flatMap(JavaApi::field),
                 parts.stream()
                         .flatMap(part -> part.getMethods().stream())
                         .filter(method -> isVisible(method) && !OF_EVERY_OBJECT.contains(method.getName()))
                         .flatMap(method -> method(type, method)));
         return facts.flatMap(some -> some).map(fact -> text(type) + " " + fact);
+    }
+
+    private static boolean isOurs(JavaClass type) {
+        return type.getPackageName().startsWith("io.concord.");
+    }
+
+    /** Returns a text such as {@code <K, V extends Number>}; nothing if there are no type parameters. */
+    private static Stream<String> typeParameters(HasTypeParameters<?> owner) {
+        var parameters = owner.getTypeParameters().stream()
+                .map(parameter -> parameter.getName()
+                        + parameter.getBounds().stream()
+                                .map(JavaApi::text)
+                                .filter(bound -> !bound.equals("Object"))
+                                .map(bound -> " extends " + bound)
+                                .collect(Collectors.joining()))
+                .toList();
+        return parameters.isEmpty() ? Stream.empty() : Stream.of("<" + String.join(", ", parameters) + ">");
     }
 
     private static String kind(JavaClass type) {
@@ -137,23 +162,33 @@ final class JavaApi {
                 && type.getConstructors().stream().anyMatch(JavaApi::isVisible);
     }
 
+    /** A supertype from a library counts as public: its modifiers are unknown if it is not on the class path. */
     private static Stream<String> supertypes(JavaClass type) {
         return Stream.concat(type.getSuperclass().stream(), type.getInterfaces().stream())
-                .filter(above -> isPublic(above.toErasure())
+                .filter(above -> (isPublic(above.toErasure()) || !isOurs(above.toErasure()))
                         && !IMPLIED.contains(above.toErasure().getName()))
                 .map(JavaApi::text);
     }
 
-    /**
-     * Returns whether Spring Boot creates the objects from properties. A new property is then a new constructor parameter, which
-     * breaks no program.
-     */
-    private static boolean isMadeByBoot(JavaClass type) {
-        return type.isRecord() && type.getPackageName().equals("io.concord.spring.boot");
+    private static Stream<String> field(JavaField field) {
+        var declared = "has " + prefix(field) + field.getName() + ": " + text(field.getType());
+        return isConstant(field)
+                ? Stream.of(declared, "has " + field.getName() + " = " + value(field))
+                : Stream.of(declared);
     }
 
-    private static String field(JavaField field) {
-        return "has " + prefix(field) + field.getName() + ": " + text(field.getType());
+    /** The value of a constant is compiled into the programs that use it. */
+    private static boolean isConstant(JavaField field) {
+        return field.getModifiers().containsAll(Set.of(JavaModifier.STATIC, JavaModifier.FINAL))
+                && (field.getRawType().isPrimitive() || field.getRawType().isEquivalentTo(String.class));
+    }
+
+    private static Object value(JavaField constant) {
+        try {
+            return constant.reflect().get(null);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("the value of " + constant.getFullName() + " cannot be read", e);
+        }
     }
 
     private static Stream<String> method(JavaClass type, JavaCodeUnit method) {
@@ -161,7 +196,9 @@ final class JavaApi {
         var isLeftToUsers =
                 Stream.of(type, method).allMatch(part -> part.getModifiers().contains(JavaModifier.ABSTRACT))
                         && !IMPLEMENTED_HERE.contains(type.getName());
-        return isLeftToUsers ? Stream.of("has " + signature, "needs " + signature) : Stream.of("has " + signature);
+        return Stream.concat(
+                isLeftToUsers ? Stream.of("has " + signature, "needs " + signature) : Stream.of("has " + signature),
+                typeParameters(method).map(parameters -> "has " + signature + " with " + parameters));
     }
 
     private static String prefix(JavaMember member) {

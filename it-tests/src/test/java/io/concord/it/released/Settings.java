@@ -7,21 +7,26 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Lists the settings of the server, of the client and of Spring Boot, and the variables of the Compose file. */
+/**
+ * Lists the settings of the server, of the client, of the source for MicroProfile Config and of Spring Boot, and the variables of
+ * the Compose file.
+ */
 final class Settings {
-    private static final Path BOOT =
-            Path.of("../concord-spring-boot-autoconfigure/target/classes/META-INF/spring-configuration-metadata.json");
+    private static final List<String> BOOT_MODULES =
+            List.of("concord-spring-boot-autoconfigure", "concord-spring-cloud", "concord-spring-session");
+    private static final String BOOT_METADATA = "target/classes/META-INF/spring-configuration-metadata.json";
     private static final Path COMPOSE = Path.of("../deploy/compose/.env.example");
     private static final Pattern VARIABLE = Pattern.compile("(?m)^#?([A-Z_]+)=");
 
     private Settings() {}
 
     static Stream<String> facts() {
-        return Stream.of(server(), client(), boot(), compose()).flatMap(facts -> facts);
+        return Stream.of(server(), client(), microProfile(), boot(), compose()).flatMap(facts -> facts);
     }
 
     private static Stream<String> server() {
@@ -40,8 +45,20 @@ final class Settings {
                         .flatMap(facts -> facts));
     }
 
+    private static Stream<String> microProfile() {
+        return Arrays.stream(io.concord.config.ConfigKey.values())
+                .flatMap(key -> Stream.concat(
+                        Stream.of("MicroProfile Config reads " + key.key()),
+                        Stream.of(key.standard())
+                                .filter(value -> !value.isEmpty())
+                                .map(value -> "MicroProfile Config has " + key.key() + " = " + value)));
+    }
+
     private static Stream<String> boot() {
-        return JsonMapper.shared().readTree(BOOT.toFile()).path("properties").values().stream()
+        return BOOT_MODULES.stream()
+                .map(module -> JsonMapper.shared()
+                        .readTree(Path.of("..", module, BOOT_METADATA).toFile()))
+                .flatMap(metadata -> metadata.path("properties").values().stream())
                 .flatMap(property -> {
                     var name = property.path("name").asString();
                     return Stream.concat(
