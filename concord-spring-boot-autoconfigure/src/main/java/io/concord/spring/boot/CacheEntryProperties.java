@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
@@ -31,6 +32,26 @@ public record CacheEntryProperties(
         @Nullable Fallback onUnavailable,
         @Nullable Boolean allowNullValues,
         @Nullable Boolean awaitWrites) {
+    @ConstructorBinding
+    public CacheEntryProperties {}
+
+    /**
+     * Creates settings that take {@code allowNullValues} and {@code awaitWrites} from the defaults.
+     *
+     * @deprecated Use the constructor with all settings.
+     */
+    // Justification: Error Prone's annotations are no dependency of this module.
+    @SuppressWarnings("InlineMeSuggester")
+    @Deprecated
+    public CacheEntryProperties(
+            @Nullable Duration timeToLive,
+            @Nullable String keyPrefix,
+            @Nullable Set<String> tags,
+            @Nullable Fallback onIncompatibleValue,
+            @Nullable Fallback onUnavailable) {
+        this(timeToLive, keyPrefix, tags, onIncompatibleValue, onUnavailable, null, null);
+    }
+
     /**
      * Returns the given defaults, overridden by these settings.
      *

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -32,8 +33,26 @@ public record ConcordCacheProperties(
         @DefaultValue("false") boolean enableStatistics) {
     static final String PREFIX = "concord.cache";
 
+    @ConstructorBinding
     public ConcordCacheProperties {
         caches = Map.copyOf(caches);
+    }
+
+    /**
+     * Creates settings with the default of {@code failAfterCommit}, which is false.
+     *
+     * @deprecated Use the constructor with all settings.
+     */
+    // Justification: Error Prone's annotations are no dependency of this module.
+    @SuppressWarnings("InlineMeSuggester")
+    @Deprecated
+    public ConcordCacheProperties(
+            CacheEntryProperties defaults,
+            Map<String, CacheEntryProperties> caches,
+            @Nullable Boolean createOnMissing,
+            boolean transactionAware,
+            boolean enableStatistics) {
+        this(defaults, caches, createOnMissing, transactionAware, false, enableStatistics);
     }
 
     /**
