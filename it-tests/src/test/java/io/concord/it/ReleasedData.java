@@ -1,0 +1,90 @@
+package io.concord.it;
+
+import io.concord.cli.dev.cluster.LocalCluster;
+import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.client.Concord;
+import io.concord.client.ConcordBuilder;
+import io.concord.client.Entry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.StreamSupport;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The data that a release has written as the only member {@code n1} of a cluster: a zip file of its data directory, and a text
+ * file that lists its entries.
+ *
+ * @param release the commit
+ */
+record ReleasedData(String release) {
+    static final String NODE = "n1";
+
+    /** The data has each kind of entry in both parts. The name of the part is in the key. */
+    static final List<String> PARTS = List.of("snapshot", "log");
+
+    private static final Path DIRECTORY = Path.of("src", "test", "resources", "released", "data");
+
+    Path zip() {
+        return DIRECTORY.resolve(release + ".zip");
+    }
+
+    Path entries() {
+        return DIRECTORY.resolve(release + ".txt");
+    }
+
+    /** Saves the data directory of a stopped node. */
+    void pack(Path data) throws IOException {
+        Files.createDirectories(DIRECTORY);
+        try (var zip = new ZipOutputStream(Files.newOutputStream(zip()));
+                var files = Files.walk(data)) {
+            for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
+                zip.putNextEntry(new ZipEntry(data.relativize(file).toString()));
+                Files.copy(file, zip);
+            }
+        }
+    }
+
+    /** Fills the data directory of a node that was never started. */
+    void unpack(Path data) throws IOException {
+        try (var zip = new ZipInputStream(Files.newInputStream(zip()))) {
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                var file = data.resolve(entry.getName());
+                Files.createDirectories(file.getParent());
+                Files.copy(zip, file);
+            }
+        }
+    }
+
+    static ConcordBuilder client(LocalCluster cluster, String subject) {
+        return Concord.builder()
+                .endpoints(cluster.endpoint(NODE).toString())
+                .token(cluster.tokens().mint(subject, TokenGroup.WRITER, Duration.ofDays(1)))
+                .timeout(Duration.ofSeconds(30));
+    }
+
+    /** Returns a line for each entry of the store, in the form of {@link #entries}. */
+    static List<String> list(Concord concord) {
+        return StreamSupport.stream(concord.entries().list("").spliterator(), false)
+                .map(ReleasedData::line)
+                .toList();
+    }
+
+    private static String line(Entry<String> entry) {
+        return String.join(
+                " | ",
+                entry.key(),
+                "revision " + entry.revision(),
+                "version " + entry.version(),
+                entry.author() + " at " + entry.written(),
+                entry.expires().isPresent() ? "deadline" : "no deadline",
+                entry.tags().toString(),
+                entry.contentType(),
+                "base64:" + Base64.getEncoder().encodeToString(entry.bytes()));
+    }
+}
