@@ -13,32 +13,19 @@ import io.concord.server.ops.NodeGauges;
 import io.concord.server.ops.NodeMetrics;
 import io.concord.server.ops.TokenAlarm;
 import io.concord.server.raft.NodeStartException;
-import io.concord.server.raft.node.RaftNode;
 import io.concord.server.service.AccessControl;
 import io.concord.server.service.BackupService;
-import io.concord.server.service.BatchLimits;
 import io.concord.server.service.BatchService;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterService;
 import io.concord.server.service.DiagnosisService;
-import io.concord.server.service.MemoryGuard;
-import io.concord.server.service.NodeDiagnosis;
-import io.concord.server.service.RecentTimes;
-import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.RevocationService;
 import io.concord.server.service.ScratchStore;
-import io.concord.server.service.SigningKeyLookup;
-import io.concord.server.service.StoreLimits;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.TokenService;
 import io.concord.server.service.locks.LockService;
 import io.concord.server.service.rate.RateLimits;
-import io.concord.server.service.rate.RateSettings;
 import io.concord.server.service.watch.WatchService;
-import io.concord.server.token.OwnTokens;
-import io.concord.server.token.SecretProofs;
-import io.concord.server.token.TokenKeys;
-import io.concord.server.token.TokenSecret;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -48,29 +35,22 @@ import jakarta.inject.Singleton;
 import java.io.ObjectInputFilter;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
-import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Objects;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the node from its configuration when the application starts, and shuts it down when the application stops. */
+/** Runs the {@link Node} in Open Liberty: starts and stops it with the application, and offers its services to CDI. */
 @ApplicationScoped
 public class ConcordServer {
     private static final System.Logger LOG = System.getLogger(ConcordServer.class.getName());
 
-    private final AccessControl access = new AccessControl();
-    private final RecentTimes syncs = new RecentTimes(System::nanoTime);
-    private @Nullable NodeConfig config;
-    private @Nullable RaftNode node;
-    private @Nullable NodeCertificates certificates;
-    private @Nullable NodeWatches watches;
-    private @Nullable Connections connections;
-    private @Nullable EarlyEnd connectionsEnd;
-    private @Nullable TokenKeys tokenKeys;
-    private @Nullable AuditLog audit;
-    private @Nullable RateLimits rates;
-    private @Nullable Callers callers;
-    private @Nullable NodeWarmUp warmUp;
+    /** Everything that must be closed when the application stops, the newest first. */
+    private final Deque<Runnable> ends = new ArrayDeque<>();
+
+    private @Nullable Node node;
+    private @Nullable WarmUp warmUp;
 
     /** Starts the node. If that fails, logs the reason in one message and ends the process. */
     void start(
@@ -88,38 +68,21 @@ public class ConcordServer {
             }
             warnOfDeserialization();
             ClientPorts.requireFree(ConfigProvider.getConfig());
-            certificates = NodeCertificates.start(ConfigProvider.getConfig(), read, gauges);
-            config = read;
-            audit = NodeAudit.start(read, metrics.auditMeter(), Clock.systemUTC());
-            gauges.watch(audit);
-            rates = new RateLimits(rateSettings(read), metrics.rateMeter(), System::nanoTime);
-            node = new RaftNode(
-                    read,
-                    Clock.systemUTC(),
-                    BuildVersion.read(),
-                    new RaftNode.Times(
-                            metrics.applyTimes(), metrics.syncTimes().andThen(syncs), metrics.commitTimes()));
+            var certificates = NodeCertificates.start(ConfigProvider.getConfig(), read, gauges);
+            ends.push(certificates::close);
+            var built = new Node(read, new LibertyHost(read, certificates, metrics));
+            node = built;
+            ends.push(built::close);
             metrics.begin();
             counts.begin();
-            node.onEvent(events);
-            watches = NodeWatches.start(node.log(), read, metrics.watchMeter(), access);
-            connections = new Connections(read.https(), read.requestsInFlightMax(), read.watchersMax());
-            connectionsEnd = EarlyEnd.of("concord-connection-shutdown", connections::close);
-            gauges.watch(connections);
-            var keys = tokenKeys(read);
-            tokenKeys = keys;
-            var log = node.log();
-            log.onApplied(() -> keys.look(log.localView().signingKeys()));
-            node.start();
-            gauges.watch(node.cluster());
-            gauges.watch(node.log());
-            gauges.watch(() -> keys.alarm(log.localView().signingKeys()).isPresent());
-            gauges.watch(watches.hub());
-            gauges.watch(access);
-            gauges.watch(node.disk());
-            gauges.watch(read, BuildVersion.read());
-            callers = callers(read, log);
-            warmUp = NodeWarmUp.start(read, node, callers.warmUpToken());
+            built.member().onEvent(events);
+            ends.push(EarlyEnd.of("concord-watch-shutdown", built::endWatches)::close);
+            ends.push(EarlyEnd.of("concord-connection-shutdown", built::endConnections)::close);
+            built.start();
+            measure(built, gauges);
+            warmUp = new WarmUp(read.warmUp(), service(Callers.class).warmUpToken(), built::hasJoined);
+            ends.push(warmUp::close);
+            warmUp.start();
         } catch (InvalidConfigurationException | NodeStartException | UncheckedIOException e) {
             LOG.log(Level.ERROR, e.getMessage());
             FailedStart.exit(e);
@@ -131,13 +94,16 @@ public class ConcordServer {
         }
     }
 
-    private static TokenKeys tokenKeys(NodeConfig config) {
-        return new TokenKeys(config.access().tokensSecret().map(TokenSecret::new), config.clusterName());
-    }
-
-    private static RateSettings rateSettings(NodeConfig config) {
-        var limits = config.identityLimits();
-        return new RateSettings(limits.requestsPerSecond(), limits.bytesPerSecond(), limits.burstSeconds());
+    private void measure(Node running, NodeGauges gauges) {
+        gauges.watch(service(AuditLog.class));
+        gauges.watch(service(Connections.class));
+        gauges.watch(running.member().cluster());
+        gauges.watch(running.member().log());
+        gauges.watch(() -> running.tokenAlarm().isPresent());
+        gauges.watch(running.watches());
+        gauges.watch(service(AccessControl.class));
+        gauges.watch(running.member().disk());
+        gauges.watch(service(NodeConfig.class), BuildVersion.read());
     }
 
     /**
@@ -155,190 +121,123 @@ public class ConcordServer {
 
     @PreDestroy
     void stop() {
-        if (warmUp != null) {
-            warmUp.requests().close();
-        }
-        if (connectionsEnd != null) {
-            connectionsEnd.close();
-        }
-        if (watches != null) {
-            watches.close();
-        }
-        if (node != null) {
-            node.close();
-        }
-        if (certificates != null) {
-            certificates.close();
-        }
-        if (audit != null) {
-            audit.close();
-        }
+        ends.forEach(Runnable::run);
     }
 
-    private RaftNode node() {
-        return started(node);
+    private <T> T service(Class<T> type) {
+        return started(node).service(type).orElseThrow();
     }
 
     private static <T> T started(@Nullable T part) {
         return Objects.requireNonNull(part, "the node has not started");
     }
 
+    /** Reports that the token secret of this node is wrong. The node stays ready, but an operator must correct the secret. */
     @Produces
     @Singleton
-    NodeConfig config() {
-        return started(config);
-    }
-
-    @Produces
-    @Singleton
-    AuditLog audit() {
-        return started(audit);
-    }
-
-    @Produces
-    @Singleton
-    BackupService backups(StoreService store) {
-        var started = node();
-        return new BackupService(store, started.cluster(), Clock.systemUTC());
-    }
-
-    @Produces
-    @Singleton
-    RateLimits rates() {
-        return started(rates);
-    }
-
-    @Produces
-    @Singleton
-    Cluster cluster() {
-        return node().cluster();
-    }
-
-    @Produces
-    @Singleton
-    ClusterService clusterService() {
-        var started = node();
-        return new ClusterService(started.cluster(), started.control(), started.log(), access);
-    }
-
-    @Produces
-    @Singleton
-    DiagnosisService diagnoses() {
-        var started = node();
-        return new DiagnosisService(
-                started.cluster(),
-                started.log(),
-                access,
-                new DiagnosisService.Instruments(started.disk(), syncs, started(certificates)::all, started.peers()),
-                new NodeDiagnosis.Allowances(
-                        config().raft().electionTimeout(), config().access().clockSkew()),
-                Clock.systemUTC());
-    }
-
-    @Produces
-    @Singleton
-    WatchService watchService() {
-        return started(watches).service();
-    }
-
-    @Produces
-    @Singleton
-    LockService locks(StoreService store) {
-        var running = started(watches);
-        return new LockService(store, running.turns(), running.hub());
-    }
-
-    @Produces
-    @Singleton
-    Connections connections() {
-        return started(connections);
-    }
-
-    @Produces
-    @Singleton
-    StoreService store() {
-        var started = node();
-        var limits = config().limits();
-        return new StoreService(
-                started.log(),
-                Clock.systemUTC(),
-                new StoreLimits(
-                        limits.valueBytesMax(),
-                        limits.transactionOperationsMax(),
-                        limits.transactionBytesMax(),
-                        leasesPerCallerMax()),
-                new MemoryGuard(() -> started.log().localView().memoryBytes(), started.cluster()::memoryBytesMax),
-                access);
-    }
-
-    /**
-     * Returns 0, which means no limit, if access control is off: all callers then have the same identity and share their leases.
-     */
-    private int leasesPerCallerMax() {
-        return config().access().enabled() ? config().identityLimits().leasesMax() : 0;
-    }
-
-    @Produces
-    @Singleton
-    RevocationService revocations(StoreService store) {
-        return new RevocationService(store, Clock.systemUTC());
-    }
-
-    @Produces
-    @Singleton
-    TokenKeys tokenKeys() {
-        return started(tokenKeys);
-    }
-
-    /**
-     * Reports that the token secret of this node is wrong. The node stays ready for requests, but an operator must correct the
-     * secret.
-     */
-    @Produces
-    @Singleton
-    TokenAlarm tokenAlarm(TokenKeys keys) {
-        var log = node().log();
-        return () -> keys.alarm(log.localView().signingKeys());
-    }
-
-    @Produces
-    @Singleton
-    TokenService tokens(StoreService store, TokenKeys keys) {
-        return new TokenService(store, keys);
-    }
-
-    @Produces
-    @Singleton
-    Callers callers() {
-        return started(callers);
+    TokenAlarm tokenAlarm() {
+        return started(node)::tokenAlarm;
     }
 
     @Produces
     @Singleton
     WarmUp warmUp() {
-        return started(warmUp).requests();
+        return started(warmUp);
+    }
+
+    @Produces
+    @Singleton
+    NodeConfig config() {
+        return service(NodeConfig.class);
+    }
+
+    @Produces
+    @Singleton
+    AuditLog audit() {
+        return service(AuditLog.class);
+    }
+
+    @Produces
+    @Singleton
+    Cluster cluster() {
+        return service(Cluster.class);
+    }
+
+    @Produces
+    @Singleton
+    ClusterService clusterService() {
+        return service(ClusterService.class);
+    }
+
+    @Produces
+    @Singleton
+    DiagnosisService diagnoses() {
+        return service(DiagnosisService.class);
+    }
+
+    @Produces
+    @Singleton
+    StoreService store() {
+        return service(StoreService.class);
+    }
+
+    @Produces
+    @Singleton
+    BatchService batches() {
+        return service(BatchService.class);
+    }
+
+    @Produces
+    @Singleton
+    WatchService watchService() {
+        return service(WatchService.class);
+    }
+
+    @Produces
+    @Singleton
+    LockService locks() {
+        return service(LockService.class);
+    }
+
+    @Produces
+    @Singleton
+    BackupService backups() {
+        return service(BackupService.class);
+    }
+
+    @Produces
+    @Singleton
+    RevocationService revocations() {
+        return service(RevocationService.class);
+    }
+
+    @Produces
+    @Singleton
+    TokenService tokens() {
+        return service(TokenService.class);
+    }
+
+    @Produces
+    @Singleton
+    RateLimits rates() {
+        return service(RateLimits.class);
+    }
+
+    @Produces
+    @Singleton
+    Callers callers() {
+        return service(Callers.class);
+    }
+
+    @Produces
+    @Singleton
+    Connections connections() {
+        return service(Connections.class);
     }
 
     @Produces
     @Singleton
     ScratchStore scratch() {
-        return started(warmUp).store();
-    }
-
-    private static Callers callers(NodeConfig config, ReplicatedLog log) {
-        var access = config.access();
-        var own = new OwnTokens(config.clusterName(), access.clockSkew(), new SigningKeyLookup(log)::find);
-        var proofs =
-                new SecretProofs(access.tokensSecret().map(TokenSecret::new), config.clusterName(), access.clockSkew());
-        return new Callers(access, config.https().clients(), log, own, proofs, Clock.systemUTC());
-    }
-
-    @Produces
-    @Singleton
-    BatchService batches(StoreService store) {
-        var started = node();
-        var limits = config().limits();
-        return new BatchService(
-                started.log(), store, new BatchLimits(limits.batchOperationsMax(), limits.batchBytesMax()));
+        return service(ScratchStore.class);
     }
 }

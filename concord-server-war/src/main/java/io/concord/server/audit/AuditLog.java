@@ -68,11 +68,14 @@ public final class AuditLog implements AutoCloseable {
     }
 
     /**
-     * Opens the file and starts the writer thread.
+     * Opens the file and starts the writer thread. Without a file in the settings, this log discards all events.
      *
      * @throws IOException if the file cannot be opened
      */
     public void start() throws IOException {
+        if (!settings.hasFile()) {
+            return;
+        }
         file = ChainFile.open(settings, this::event, clock, AuditLine.NOTHING);
         known = file.last();
         syncedAtNanos = System.nanoTime();
@@ -108,7 +111,7 @@ public final class AuditLog implements AutoCloseable {
 
     /** Queues an event for the writer thread and never waits. The event is lost if the queue is full. */
     public void record(AuditEvent event) {
-        if (!queue.offer(new AuditQueue.Item(event, null))) {
+        if (settings.hasFile() && !queue.offer(new AuditQueue.Item(event, null))) {
             lost.incrementAndGet();
             meter.lost(1);
         }
@@ -129,6 +132,9 @@ public final class AuditLog implements AutoCloseable {
      * @throws AuditUnavailableException if the log cannot be written in time; the event may still be written later
      */
     public void recordDurably(AuditEvent event) throws AuditUnavailableException {
+        if (!settings.hasFile()) {
+            return;
+        }
         var onDisk = new CompletableFuture<Void>();
         if (failing || isClosing() || !queue.offer(new AuditQueue.Item(event, onDisk))) {
             throw new AuditUnavailableException(

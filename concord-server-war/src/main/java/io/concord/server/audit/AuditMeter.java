@@ -2,6 +2,18 @@ package io.concord.server.audit;
 
 /** Counts the events of the audit log. */
 public interface AuditMeter {
+    /** Counts nothing. */
+    AuditMeter NONE = new AuditMeter() {
+        @Override
+        public void written(long events) {}
+
+        @Override
+        public void lost(long events) {}
+
+        @Override
+        public void heldBack(long events) {}
+    };
+
     /** Adds events that were written. */
     void written(long events);
 

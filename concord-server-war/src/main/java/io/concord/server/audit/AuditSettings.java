@@ -19,4 +19,9 @@ public record AuditSettings(
     public AuditSettings {
         kinds = Set.copyOf(kinds);
     }
+
+    /** Returns false if the path is empty, which only an embedded node allows. */
+    boolean hasFile() {
+        return !file.toString().isEmpty();
+    }
 }

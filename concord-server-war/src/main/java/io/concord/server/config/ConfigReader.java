@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,8 +35,12 @@ public final class ConfigReader {
 
     private final ConfigValues values;
 
-    private ConfigReader(Config config) {
-        this.values = new ConfigValues(config);
+    /** Whether the node needs a data directory, a JGroups stack and an audit log. */
+    private final boolean needsFiles;
+
+    private ConfigReader(ConfigValues values, boolean needsFiles) {
+        this.values = values;
+        this.needsFiles = needsFiles;
     }
 
     /**
@@ -44,7 +49,16 @@ public final class ConfigReader {
      * @throws InvalidConfigurationException if there are problems; names all of them
      */
     public static NodeConfig read(Config config) {
-        return new ConfigReader(config).read();
+        return new ConfigReader(new ConfigValues(config), true).read();
+    }
+
+    /**
+     * Reads the settings of a node in an application's JVM. It needs no files: a path that is not set is empty.
+     *
+     * @throws InvalidConfigurationException if there are problems; names all of them
+     */
+    public static NodeConfig readEmbedded(Map<String, String> settings) {
+        return new ConfigReader(new ConfigValues(settings), false).read();
     }
 
     private NodeConfig read() {
@@ -113,10 +127,13 @@ public final class ConfigReader {
     }
 
     private Path auditFile() {
-        var text = values.value(ConfigKey.AUDIT_FILE);
+        var text = path(ConfigKey.AUDIT_FILE);
+        if (text.isEmpty()) {
+            return Path.of("");
+        }
         var file = Path.of(text).toAbsolutePath().normalize();
         var directory = file.getParent();
-        if (!text.isEmpty() && (directory == null || Files.isDirectory(file) || !writable(directory))) {
+        if (directory == null || Files.isDirectory(file) || !writable(directory)) {
             values.problem(ConfigKey.AUDIT_FILE, text, "it must be a file that the server can write or create");
         }
         return file;
@@ -166,13 +183,17 @@ public final class ConfigReader {
         values.choice(ConfigKey.LOG_CONSOLE_FORMAT, List.of("json", "simple"));
     }
 
+    private String path(ConfigKey key) {
+        return needsFiles ? values.value(key) : values.optional(key).orElse("");
+    }
+
     private Path dataDir() {
-        var text = values.value(ConfigKey.DATA_DIR);
+        var text = path(ConfigKey.DATA_DIR);
         if (text.isEmpty()) {
             return Path.of("");
         }
         var directory = Path.of(text).toAbsolutePath().normalize();
-        if (isTemporary(directory) && !isTemporary(Path.of(values.value(ConfigKey.RAFT_STACK)))) {
+        if (needsFiles && isTemporary(directory) && !isTemporary(Path.of(values.value(ConfigKey.RAFT_STACK)))) {
             values.problem(
                     ConfigKey.DATA_DIR,
                     text,
@@ -205,7 +226,7 @@ public final class ConfigReader {
     }
 
     private Path stack() {
-        var text = values.value(ConfigKey.RAFT_STACK);
+        var text = path(ConfigKey.RAFT_STACK);
         var file = Path.of(text);
         if (!text.isEmpty() && !Files.isReadable(file)) {
             values.problem(ConfigKey.RAFT_STACK, text, "it must be a readable JGroups stack (XML file)");

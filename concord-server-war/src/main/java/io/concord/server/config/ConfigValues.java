@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,16 +17,24 @@ final class ConfigValues {
     private static final String PASSWORD = "-password";
     private static final String FILE = "-file";
 
-    private final Config config;
+    private final Function<String, Optional<String>> source;
+    private final Iterable<String> names;
     private int passing;
     private final List<String> problems = new ArrayList<>();
 
     ConfigValues(Config config) {
-        this.config = config;
+        this.source = key -> config.getOptionalValue(key, String.class);
+        this.names = config.getPropertyNames();
     }
 
-    Config config() {
-        return config;
+    ConfigValues(Map<String, String> settings) {
+        this.source = key -> Optional.ofNullable(settings.get(key));
+        this.names = settings.keySet();
+    }
+
+    /** Returns the names of everything that is set. */
+    Iterable<String> names() {
+        return names;
     }
 
     List<String> problems() {
@@ -53,7 +62,7 @@ final class ConfigValues {
      * Returns the value; empty if it is not set or blank. A password may also be in a file, named by the key with {@code -file}.
      */
     Optional<String> optional(String key) {
-        var text = config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
+        var text = source.apply(key).filter(value -> !value.isBlank());
         return key.endsWith(PASSWORD) ? password(key, text) : text;
     }
 

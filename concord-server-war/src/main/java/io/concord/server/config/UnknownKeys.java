@@ -27,7 +27,7 @@ final class UnknownKeys {
 
     static void report(ConfigValues values) {
         var names = new TreeSet<String>();
-        values.config().getPropertyNames().forEach(names::add);
+        values.names().forEach(names::add);
         for (var name : names) {
             if (name.startsWith("CONCORD_")) {
                 if (!isServiceLink(name, values)) {

@@ -35,6 +35,14 @@ public final class Consensus {
         member.role().tick();
     }
 
+    /** Starts an election without waiting for the timeout, if this member may lead and knows no leader. */
+    public void campaign(long now) {
+        member.advance(now);
+        if (leader() == null && member.mayLead()) {
+            member.become(new Candidate(member, false));
+        }
+    }
+
     /** Handles a message, which may arrive late, twice or out of order. */
     public void receive(Envelope envelope, long now) {
         member.advance(now);

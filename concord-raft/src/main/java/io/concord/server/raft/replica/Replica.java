@@ -157,6 +157,11 @@ public final class Replica {
         consensus.checkpoint(now);
     }
 
+    /** See {@link Consensus#campaign}. */
+    public void campaign(long now) {
+        consensus.campaign(now);
+    }
+
     /** See {@link Consensus#reportCommits}. */
     public void reportCommits() {
         consensus.reportCommits();

@@ -25,6 +25,9 @@ public final class Wire {
     private static final ConcurrentHashMap<String, Method> METHODS = new ConcurrentHashMap<>();
     private static final ConcurrentHashMap<String, Field> FIELDS = new ConcurrentHashMap<>();
 
+    /** Attribute of a request to another container, which itself refuses ambiguous heads. */
+    public static final String CHECKED = "io.concord.head-checked";
+
     private Wire() {}
 
     /**
@@ -34,7 +37,7 @@ public final class Wire {
      * @throws io.concord.server.service.RequestFailure if the head is ambiguous
      */
     public static void check(HttpServletRequest request, HttpServletResponse response) {
-        var read = read(request);
+        var read = request.getAttribute(CHECKED) == null ? read(request) : Optional.<String>empty();
         if (read.isPresent()
                 && WireHead.last(read.get(), request.getMethod()).check().isChunked()) {
             response.setHeader("Connection", "close");

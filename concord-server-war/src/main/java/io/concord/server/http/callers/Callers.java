@@ -32,6 +32,7 @@ public final class Callers {
     private final ReplicatedLog log;
     private final OwnTokens own;
     private final SecretProofs proofs;
+    private final IdentityProvider provider;
     private final Clock clock;
     private final WarmUpToken warmUpToken = new WarmUpToken();
     private final CallerCache cache = new CallerCache(TOKENS_MAX);
@@ -42,12 +43,14 @@ public final class Callers {
             ReplicatedLog log,
             OwnTokens own,
             SecretProofs proofs,
+            IdentityProvider provider,
             Clock clock) {
         this.access = access;
         this.clients = clients;
         this.log = log;
         this.own = own;
         this.proofs = proofs;
+        this.provider = provider;
         this.clock = clock;
     }
 
@@ -117,16 +120,17 @@ public final class Callers {
             CrossSite.refuse(request);
             return new CertificateCaller(clients.subjects()).of(certificate, clock.instant());
         }
-        return verified(BearerToken.of(request), now -> ProviderTokens.verify(access, request, response, now));
+        var token = BearerToken.of(request);
+        return verified(token, now -> provider.verify(token, request, response, now));
     }
 
-    /** @param provider verifies the token if an identity provider has signed it */
-    private Caller verified(String token, Function<Instant, CallerCache.Known> provider) {
+    /** @param foreign verifies the token if an identity provider has signed it */
+    private Caller verified(String token, Function<Instant, CallerCache.Known> foreign) {
         var now = clock.instant();
         var hash = CallerCache.Hash.of(token);
         var known = cache.find(hash, now);
         if (known == null || known.key().filter(this::isGone).isPresent()) {
-            known = verify(token, provider);
+            known = verify(token, foreign);
             cache.put(hash, known);
         }
         return known.caller();
@@ -136,7 +140,7 @@ public final class Callers {
         return log.localView().signingKey(key).isEmpty();
     }
 
-    private CallerCache.Known verify(String token, Function<Instant, CallerCache.Known> provider) {
+    private CallerCache.Known verify(String token, Function<Instant, CallerCache.Known> foreign) {
         BearerToken.requireCharacters(token);
         var now = clock.instant();
         if (OwnTokens.hasForm(token)) {
@@ -148,6 +152,6 @@ public final class Callers {
             return new CallerCache.Known(
                     caller, Optional.empty(), caller.expiresAt().orElse(now));
         }
-        return provider.apply(now);
+        return foreign.apply(now);
     }
 }

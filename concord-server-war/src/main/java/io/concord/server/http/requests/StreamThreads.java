@@ -52,7 +52,7 @@ public class StreamThreads {
     }
 
     @PreDestroy
-    void stop() {
+    public void stop() {
         threads.shutdownNow();
     }
 }

@@ -58,20 +58,21 @@ final class DataDirectory {
                     new DurableStorage.Origin(config.nodeId(), UUID.randomUUID(), config.bootstrap()),
                     DurableStorage.Options.DEFAULT.as(versions).timingSyncs(syncNanos));
             storage.reports().forEach(report -> LOG.log(Level.WARNING, report));
-            if (storage.wasEmpty()) {
-                LOG.log(
-                        Level.INFO,
-                        config.bootstrap()
-                                ? "the data directory is empty: this node founds cluster {0} with the other members"
-                                : "the data directory is empty: this node joins cluster {0} as a learner, without a vote, until an operator promotes it",
-                        config.clusterName());
-            }
             return storage;
         } catch (StorageDamagedException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw unusable(disk.name(), e);
         }
+    }
+
+    /** Returns the line for the log of a node that starts without data. */
+    static String describeEmpty(NodeConfig config) {
+        return "the data directory is empty: this node "
+                + (config.bootstrap()
+                        ? "founds cluster " + config.clusterName() + " with the other members"
+                        : "joins cluster " + config.clusterName()
+                                + " as a learner, without a vote, until an operator promotes it");
     }
 
     /**

@@ -65,7 +65,8 @@ final class NodeDisk implements DiskUse {
 
     private long answered(Question question) {
         try {
-            return question.ask();
+            // A node that keeps its data in memory has no directory.
+            return directory.toString().isEmpty() ? UNKNOWN : question.ask();
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "the size of " + directory + " is not known", e);
             return UNKNOWN;

@@ -5,13 +5,11 @@ import io.concord.core.state.Keyspace;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.ReadBarrier;
 import io.concord.server.events.ClusterEvent;
-import io.concord.server.raft.ConcordRaft;
 import io.concord.server.raft.Dialect;
 import io.concord.server.raft.NodeStartException;
 import io.concord.server.raft.consensus.Settings;
-import io.concord.server.raft.peers.PeerMessageSender;
 import io.concord.server.raft.peers.PeerPings;
-import io.concord.server.raft.peers.PeerRecipient;
+import io.concord.server.raft.peers.PeerSender;
 import io.concord.server.raft.peers.Submitter;
 import io.concord.server.raft.replica.Replica;
 import io.concord.server.raft.replica.ReplicaStatus;
@@ -22,7 +20,7 @@ import io.concord.server.raft.requests.Formats;
 import io.concord.server.raft.requests.LevelGate;
 import io.concord.server.raft.requests.PauseWatch;
 import io.concord.server.raft.requests.RaftLog;
-import io.concord.server.raft.stack.ClusterChannel;
+import io.concord.server.raft.storage.Disk;
 import io.concord.server.raft.storage.DurableStorage;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterControl;
@@ -31,13 +29,14 @@ import io.concord.server.service.PeerProbe;
 import io.concord.server.service.ReplicatedLog;
 import java.lang.System.Logger.Level;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.jgroups.JChannel;
 
-/** One member of the cluster: all parts that start and stop together with the JGroups channel. */
+/** One member of the cluster: all parts that start and stop together with its connections to the others. */
 public final class RaftNode implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RaftNode.class.getName());
     private static final long REPORT_MILLIS = 500;
@@ -56,8 +55,7 @@ public final class RaftNode implements AutoCloseable {
     private final NodeConfig config;
     private final DurableStorage storage;
     private final Clock clock;
-    private final ConcordRaft protocol;
-    private final JChannel channel;
+    private final MemberNetwork network;
     private final RaftThreads threads;
     private final NodeEvents events;
     private final AppliedIndices appliedIndices;
@@ -66,13 +64,13 @@ public final class RaftNode implements AutoCloseable {
     private final Replica replica;
     private final RaftCluster cluster;
     private final RaftControl control;
-    private final PeerMessageSender sender;
+    private final PeerSender sender;
     private final Submitter submitter;
     private final PeerPings pings;
     private final RaftLog log;
     private final FailStop failStop = new FailStop(this::stopServing);
     private final PauseWatch pauses = new PauseWatch(System::nanoTime);
-    private final AppliedTime time = new AppliedTime(pauses::stoodStill);
+    private final AppliedTime time;
     private final Keyspace keyspace = new Keyspace();
 
     /**
@@ -92,12 +90,45 @@ public final class RaftNode implements AutoCloseable {
 
     /** Like the constructor above, but with the formats of another release (for tests of mixed clusters). */
     RaftNode(NodeConfig config, DurableStorage storage, Clock clock, String version, Times times, Formats formats) {
+        this(config, storage, channel(config, storage), clock, version, times, formats);
+    }
+
+    /**
+     * Builds the only member of a cluster. It opens no port, leads as soon as it has started, and logs nothing at INFO.
+     *
+     * @throws NodeStartException if the data cannot be used, or belongs to a cluster with other members
+     */
+    public static RaftNode alone(NodeConfig config, Disk disk, Clock clock, String version, Times times) {
+        var storage = DataDirectory.open(config, disk, FormatVersions.CURRENT, times.syncNanos());
+        var node = new RaftNode(config, storage, MemberNetwork.NONE, clock, version, times, Formats.CURRENT);
+        var voters = node.replica.status().membership().voterIds();
+        if (!voters.equals(List.of(config.nodeId()))
+                && !(voters.isEmpty() && storage.identity().founder())) {
+            node.close();
+            throw new NodeStartException("the data in " + config.dataDir() + " belongs to a cluster with other members,"
+                    + " so node " + config.nodeId() + " cannot use it alone; restore a backup of that cluster instead");
+        }
+        return node;
+    }
+
+    private RaftNode(
+            NodeConfig config,
+            DurableStorage storage,
+            MemberNetwork network,
+            Clock clock,
+            String version,
+            Times times,
+            Formats formats) {
         this.config = config;
         this.storage = storage;
+        this.network = network;
         this.clock = clock;
+        if (storage.wasEmpty()) {
+            LOG.log(news(), DataDirectory.describeEmpty(config));
+        }
         // The order matters: each part uses parts above it.
-        this.protocol = protocol();
-        this.channel = protocol.getProtocolStack().getChannel();
+        // Without other members, the cluster's time gets ahead only by skip(), which is no pause.
+        this.time = new AppliedTime(isAlone() ? missedMillis -> {} : pauses::stoodStill);
         this.threads = new RaftThreads(config.requestsInFlightMax());
         this.events = new NodeEvents(config.nodeId());
         this.appliedIndices = new AppliedIndices(threads.completions());
@@ -107,12 +138,12 @@ public final class RaftNode implements AutoCloseable {
         this.cluster = cluster(version, formats.versions().newestLevel());
         this.control = new RaftControl(thread, cluster, threads.timers(), threads.answers(), pauses);
         var dialect = new Dialect(formats.versions(), () -> replica.status().formatLevel());
-        this.sender = new PeerMessageSender(channel, dialect, protocol::addressOf);
+        this.sender = network.sender(dialect);
         this.submitter = submitter(times.commitNanos());
         this.pings = pings();
         this.log = log(new LevelGate(formats, dialect.level(), cluster::status));
-        protocol.bind(new Inbox(thread, cluster, replica::status), dialect);
-        channel.setReceiver(new PeerRecipient(dialect, submitter, pings, cluster::received));
+        var inbox = new Inbox(thread, cluster, replica::status);
+        network.bind(dialect, new MemberNetwork.Recipients(inbox, submitter, pings, cluster::received));
     }
 
     public ReplicatedLog log() {
@@ -151,10 +182,13 @@ public final class RaftNode implements AutoCloseable {
     public void start() {
         thread.start(replica);
         try {
-            ClusterChannel.connect(channel, config);
+            network.connect();
         } catch (NodeStartException e) {
             close();
             throw e;
+        }
+        if (isAlone()) {
+            thread.offerAlways(Replica::campaign);
         }
         pauses.begin();
         // Not on threads.pulse(): its other jobs send messages, and a hanging peer can hold them up.
@@ -166,12 +200,19 @@ public final class RaftNode implements AutoCloseable {
         var checkpoints =
                 new Checkpoints(replica::status, () -> keyspace.view().revision(), System::nanoTime, this::checkpoint);
         threads.periodicJobs().every(REPORT_MILLIS, "checkpoint", checkpoints::consider);
-        LOG.log(
-                Level.INFO,
-                "node {0} listens for its peers on {1}, data in {2}",
-                config.nodeId(),
-                config.address(),
-                config.dataDir());
+    }
+
+    /**
+     * Moves the cluster's time ahead, and completes when everything that is due by then has expired.
+     *
+     * @throws IllegalStateException unless this node was built {@link #alone}: the clocks of other members would not follow
+     */
+    public CompletableFuture<Void> skip(Duration time) {
+        if (!isAlone()) {
+            throw new IllegalStateException("only a node without other members can skip time");
+        }
+        thread.skip(time.toMillis());
+        return Ticker.expireAll(log::appendOwn, clock);
     }
 
     /** Hands over leadership and leaves the cluster, so that the other members need not detect its absence. */
@@ -179,21 +220,29 @@ public final class RaftNode implements AutoCloseable {
     public void close() {
         threads.periodicJobs().stop();
         control.handOverBeforeStop(config.raft().electionTimeout());
-        channel.close();
+        network.close();
         thread.close();
         log.close();
         threads.close();
         storage.close();
     }
 
-    /** Opens the channel to the other members and returns the protocol in it that carries the messages of consensus. */
-    private ConcordRaft protocol() {
+    private static MemberNetwork channel(NodeConfig config, DurableStorage storage) {
         try {
-            return ClusterChannel.openWithConsensus(config);
+            return new ChannelNetwork(config);
         } catch (RuntimeException e) {
             storage.close();
             throw e;
         }
+    }
+
+    private boolean isAlone() {
+        return network == MemberNetwork.NONE;
+    }
+
+    /** Returns the level for news about the life of this member. */
+    private Level news() {
+        return isAlone() ? Level.DEBUG : Level.INFO;
     }
 
     private Settings settings() {
@@ -217,9 +266,9 @@ public final class RaftNode implements AutoCloseable {
                     settings(),
                     formats.versions().newestLevel(),
                     new KeyspaceStateMachine(keyspace, formats, time, applyNanos),
-                    new ReplicaHost(protocol::send, threads.background(), thread, digests, failStop, events));
+                    new ReplicaHost(network::send, threads.background(), thread, digests, failStop, events));
         } catch (RuntimeException e) {
-            channel.close();
+            network.close();
             threads.close();
             storage.close();
             throw e;
@@ -230,7 +279,7 @@ public final class RaftNode implements AutoCloseable {
         return new RaftCluster(
                 config,
                 replica::status,
-                protocol::seenAt,
+                network::seenAt,
                 keyspace,
                 failStop,
                 digests,
@@ -291,7 +340,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Leaves the cluster after a failure, and ends every wait. */
     private void stopServing() {
-        channel.close();
+        network.close();
         log.close();
     }
 
@@ -324,7 +373,7 @@ public final class RaftNode implements AutoCloseable {
         submitter.leadershipChanged(status);
         events.roleChanged(status);
         LOG.log(
-                Level.INFO,
+                news(),
                 "{0} is {1} in term {2}, leader is {3}",
                 config.nodeId(),
                 status.role().name().toLowerCase(Locale.ROOT),

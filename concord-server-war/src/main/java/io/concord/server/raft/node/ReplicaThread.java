@@ -10,6 +10,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +28,14 @@ final class ReplicaThread implements AutoCloseable {
     /** How long a leader waits for the next command, whose entry would report the commit of the last one. */
     private static final long REPORT_MILLIS = 1;
 
-    /** A job on the thread; {@code now} is the time of {@link #nowMillis}. */
+    /** A job on the thread; {@code now} is the time of {@link #nowMillis}, plus all skipped time. */
     interface Job {
         void run(Replica replica, long now);
     }
 
     private final Queue<Job> own = new ConcurrentLinkedQueue<>();
     private final BlockingQueue<Job> queue = new ArrayBlockingQueue<>(QUEUED_MAX);
+    private final AtomicLong skippedMillis = new AtomicLong();
     private final Thread thread;
     private final long tickMillis;
     private final LongConsumer onApplied;
@@ -85,6 +87,11 @@ final class ReplicaThread implements AutoCloseable {
         queue.offer((unused, now) -> {});
     }
 
+    /** Moves the replica's clock ahead, for all jobs that are queued after this call. */
+    void skip(long millis) {
+        skippedMillis.addAndGet(millis);
+    }
+
     /** Returns how long the current turn has taken so far. While the disk answers, the thread completes many turns a second. */
     long standstillMillis() {
         return nowMillis() - turnedMillis;
@@ -110,17 +117,21 @@ final class ReplicaThread implements AutoCloseable {
         return System.nanoTime() / 1_000_000;
     }
 
+    private long replicaMillis() {
+        return nowMillis() + skippedMillis.get();
+    }
+
     private void run() {
         var member = Objects.requireNonNull(replica, "start sets the replica");
         var batch = new ArrayList<Job>();
-        var ticked = nowMillis();
+        var ticked = replicaMillis();
         var moved = ticked;
         var mayHaveCommits = false;
         try {
             onApplied.accept(member.status().appliedIndex());
             while (!stopping && failStop.reason().isEmpty()) {
-                take(batch, mayHaveCommits ? REPORT_MILLIS : Math.max(1, ticked + tickMillis - nowMillis()));
-                var now = nowMillis();
+                take(batch, mayHaveCommits ? REPORT_MILLIS : Math.max(1, ticked + tickMillis - replicaMillis()));
+                var now = replicaMillis();
                 if (batch.isEmpty() || now - moved > REPORT_MILLIS) {
                     member.reportCommits();
                 }

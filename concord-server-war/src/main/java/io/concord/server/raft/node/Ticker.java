@@ -36,12 +36,24 @@ final class Ticker {
         this.clock = clock;
     }
 
+    /** Writes ticks until everything that is due has expired. */
+    static CompletableFuture<Void> expireAll(
+            BiFunction<Command, Deadline, CompletableFuture<Reply>> append, Clock clock) {
+        return append.apply(new Command.Tick(clock.millis()), Deadline.in(TIMEOUT))
+                .thenCompose(
+                        reply -> hasMore(reply) ? expireAll(append, clock) : CompletableFuture.completedFuture(null));
+    }
+
+    private static boolean hasMore(Reply reply) {
+        return reply.outcome() instanceof Ticked ticked && ticked.more();
+    }
+
     /** Writes a tick if this node leads and no other tick is under way. Called periodically. */
     void consider() {
         if (status.get().leads() && underWay.compareAndSet(false, true)) {
             append.apply(new Command.Tick(clock.millis()), Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> {
                 underWay.set(false);
-                if (failure == null && reply.outcome() instanceof Ticked ticked && ticked.more()) {
+                if (failure == null && hasMore(reply)) {
                     consider();
                 }
             });

@@ -12,7 +12,7 @@ import org.jgroups.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Sends {@link PeerMessage}s over the channel that Raft uses. */
-public final class PeerMessageSender {
+public final class PeerMessageSender implements PeerSender {
     private static final System.Logger LOG = System.getLogger(PeerMessageSender.class.getName());
 
     private final JChannel channel;
@@ -26,13 +26,13 @@ public final class PeerMessageSender {
         this.addresses = addresses;
     }
 
-    /** Sends this member's state to all others. */
+    @Override
     public void report(MemberReport report) {
         send(null, new PeerMessage.Report(report));
     }
 
-    /** Sends a message to a member by its id. Returns as {@link #send}, and false if the member's address is unknown. */
-    boolean sendTo(String member, PeerMessage message) {
+    @Override
+    public boolean sendTo(String member, PeerMessage message) {
         var address = addresses.apply(member);
         return address != null && send(address, message);
     }

@@ -25,8 +25,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jgroups.Address;
 
 /** Pings the other members over the channel that consensus uses, and tries the ports of members that do not answer. */
 public final class PeerPings implements PeerProbe {
@@ -42,7 +42,7 @@ public final class PeerPings implements PeerProbe {
 
     private final NodeConfig config;
     private final Supplier<List<MemberStatus>> members;
-    private final PeerMessageSender sender;
+    private final PeerSender sender;
     private final ScheduledExecutorService timers;
     private final Executor completions;
     private final Executor answers;
@@ -62,7 +62,7 @@ public final class PeerPings implements PeerProbe {
     public PeerPings(
             NodeConfig config,
             Supplier<List<MemberStatus>> members,
-            PeerMessageSender sender,
+            PeerSender sender,
             ScheduledExecutorService timers,
             Executor completions,
             Executor answers,
@@ -95,8 +95,8 @@ public final class PeerPings implements PeerProbe {
     }
 
     /** Answers a ping from another member. */
-    void onPing(Address from, PeerMessage.Ping ping) {
-        completions.execute(() -> sender.send(from, new PeerMessage.Pong(ping.id(), clock.millis())));
+    void onPing(PeerMessage.Ping ping, Consumer<PeerMessage> reply) {
+        completions.execute(() -> reply.accept(new PeerMessage.Pong(ping.id(), clock.millis())));
     }
 
     /** Handles the answer to a ping, and sends the next ping of the series if there is one. */

@@ -5,6 +5,7 @@ import io.concord.server.raft.Dialect;
 import io.concord.server.service.MemberReport;
 import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
+import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
 
@@ -12,7 +13,8 @@ import org.jgroups.Receiver;
  * Passes each {@link PeerMessage} that arrives to the part of the node that handles it. Called on JGroups' threads, so these parts
  * must not wait.
  */
-public record PeerRecipient(Dialect dialect, Submitter submitter, PeerPings pings, Consumer<MemberReport> reports)
+public record PeerRecipient(
+        Dialect dialect, PeerMessageSender sender, Submitter submitter, PeerPings pings, Consumer<MemberReport> reports)
         implements Receiver {
     private static final System.Logger LOG = System.getLogger(PeerRecipient.class.getName());
 
@@ -22,13 +24,13 @@ public record PeerRecipient(Dialect dialect, Submitter submitter, PeerPings ping
             var received = PeerMessageCodec.decode(
                     message.getArray(), message.getOffset(), message.getLength(), dialect.versions());
             if (received instanceof PeerMessage.Submit submit) {
-                submitter.onSubmit(message.getSrc(), submit);
+                submitter.onSubmit(submit, replyTo(message.getSrc()));
             } else if (received instanceof PeerMessage.Answer answer) {
                 submitter.onAnswer(answer);
             } else if (received instanceof PeerMessage.Report report) {
                 reports.accept(report.report());
             } else if (received instanceof PeerMessage.Ping ping) {
-                pings.onPing(message.getSrc(), ping);
+                pings.onPing(ping, replyTo(message.getSrc()));
             } else if (received instanceof PeerMessage.Pong pong) {
                 pings.onPong(pong);
             }
@@ -37,5 +39,9 @@ public record PeerRecipient(Dialect dialect, Submitter submitter, PeerPings ping
                     Level.WARNING,
                     "message from " + message.getSrc() + " was not understood and is ignored: " + e.getMessage());
         }
+    }
+
+    private Consumer<PeerMessage> replyTo(Address source) {
+        return reply -> sender.send(source, reply);
     }
 }

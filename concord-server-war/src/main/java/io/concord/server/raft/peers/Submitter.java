@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.jgroups.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +28,7 @@ public final class Submitter {
 
     private final BiPredicate<byte[], Consumer<ProposalOutcome>> ownLog;
     private final Runnable reportCommits;
-    private final PeerMessageSender sender;
+    private final PeerSender sender;
     private final Executor executor;
     private final LongConsumer commitNanos;
     private final AtomicLong ids = new AtomicLong();
@@ -45,7 +44,7 @@ public final class Submitter {
     public Submitter(
             BiPredicate<byte[], Consumer<ProposalOutcome>> ownLog,
             Runnable reportCommits,
-            PeerMessageSender sender,
+            PeerSender sender,
             Executor executor,
             LongConsumer commitNanos) {
         this.ownLog = ownLog;
@@ -82,10 +81,10 @@ public final class Submitter {
     }
 
     /** Handles a command from a peer that takes this node for the leader. */
-    void onSubmit(Address from, PeerMessage.Submit submit) {
+    void onSubmit(PeerMessage.Submit submit, Consumer<PeerMessage> reply) {
         // The peer's caller may read its write there at once, as a request for a lock does.
         submitLocally(submit.command(), reportCommits)
-                .thenAcceptAsync(attempt -> sender.send(from, new PeerMessage.Answer(submit.id(), attempt)), executor);
+                .thenAcceptAsync(attempt -> reply.accept(new PeerMessage.Answer(submit.id(), attempt)), executor);
     }
 
     void onAnswer(PeerMessage.Answer answer) {

@@ -7,6 +7,7 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.config.TestSettings;
 import io.concord.server.http.admission.Admission;
 import io.concord.server.http.callers.Callers;
+import io.concord.server.http.callers.IdentityProvider;
 import io.concord.server.service.BatchLimits;
 import io.concord.server.service.BatchService;
 import io.concord.server.service.MemoryGuard;
@@ -103,6 +104,7 @@ public record EndpointNode(NodeConfig config, MemoryLog log, StoreService store,
                 log,
                 new OwnTokens("concord", Duration.ZERO, key -> Optional.empty()),
                 new SecretProofs(secret, "concord", Duration.ZERO),
+                IdentityProvider.ofContainer(config.access()),
                 Clock.systemUTC());
     }
 

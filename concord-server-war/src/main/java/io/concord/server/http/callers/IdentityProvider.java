@@ -1,0 +1,22 @@
+package io.concord.server.http.callers;
+
+import io.concord.server.config.AccessSettings;
+import io.concord.server.token.CallerCache;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Instant;
+
+/** Verifies the tokens that Concord has not signed. */
+public interface IdentityProvider {
+    /** Returns the provider whose tokens the container verifies with MicroProfile JWT. */
+    static IdentityProvider ofContainer(AccessSettings access) {
+        return (token, request, response, now) -> ProviderTokens.verify(access, request, response, now);
+    }
+
+    /**
+     * Returns the caller that the token of a request stands for.
+     *
+     * @throws io.concord.server.service.RequestFailure if the token is not accepted
+     */
+    CallerCache.Known verify(String token, HttpServletRequest request, HttpServletResponse response, Instant now);
+}

@@ -1,0 +1,66 @@
+package io.concord.server.raft.node;
+
+import io.concord.server.config.HostPort;
+import io.concord.server.config.NodeConfig;
+import io.concord.server.raft.ConcordRaft;
+import io.concord.server.raft.Dialect;
+import io.concord.server.raft.consensus.Envelope;
+import io.concord.server.raft.peers.PeerMessageSender;
+import io.concord.server.raft.peers.PeerRecipient;
+import io.concord.server.raft.stack.ClusterChannel;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import org.jgroups.JChannel;
+
+/** Connects a node to the other members by a JGroups channel. */
+final class ChannelNetwork implements MemberNetwork {
+    private static final System.Logger LOG = System.getLogger(RaftNode.class.getName());
+
+    private final NodeConfig config;
+    private final ConcordRaft protocol;
+    private final JChannel channel;
+
+    /** @throws io.concord.server.raft.NodeStartException if the stack cannot be used */
+    ChannelNetwork(NodeConfig config) {
+        this.config = config;
+        this.protocol = ClusterChannel.openWithConsensus(config);
+        this.channel = protocol.getProtocolStack().getChannel();
+    }
+
+    @Override
+    public void send(Envelope envelope) {
+        protocol.send(envelope);
+    }
+
+    @Override
+    public PeerMessageSender sender(Dialect dialect) {
+        return new PeerMessageSender(channel, dialect, protocol::addressOf);
+    }
+
+    @Override
+    public Optional<HostPort> seenAt(String memberId) {
+        return protocol.seenAt(memberId);
+    }
+
+    @Override
+    public void bind(Dialect dialect, Recipients to) {
+        protocol.bind(to.inbox(), dialect);
+        channel.setReceiver(new PeerRecipient(dialect, sender(dialect), to.submitter(), to.pings(), to.reports()));
+    }
+
+    @Override
+    public void connect() {
+        ClusterChannel.connect(channel, config);
+        LOG.log(
+                Level.INFO,
+                "node {0} listens for its peers on {1}, data in {2}",
+                config.nodeId(),
+                config.address(),
+                config.dataDir());
+    }
+
+    @Override
+    public void close() {
+        channel.close();
+    }
+}
