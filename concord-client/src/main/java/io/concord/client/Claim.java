@@ -104,6 +104,9 @@ final class Claim {
     /** A place in the queue, which all requests with the same id share. */
     private final class Place {
         private final long joinedNanos = System.nanoTime();
+        /** The same moment on the clock for times to live. */
+        private final long bornNanos = client.nanoTime();
+
         private final String id = client.connection().newRequestId();
         private final Duration timeout;
         private final @Nullable KeptLease lease;
@@ -133,8 +136,7 @@ final class Claim {
             return client.ask(asking.with(QueryParameters.WAIT, left)
                             .withHeader(Headers.IDEMPOTENCY_KEY, id)
                             .heldFor(left.compareTo(ANSWER_MAX) < 0 ? left : ANSWER_MAX))
-                    .thenCompose(
-                            answer -> hold(new Holding(client, queue, answer, lease, joinedNanos + whole.toNanos())))
+                    .thenCompose(answer -> hold(new Holding(client, queue, answer, lease, bornNanos + whole.toNanos())))
                     .exceptionally(thrown -> {
                         failed(Waiting.causeOf(thrown), left);
                         return null;
@@ -197,7 +199,7 @@ final class Claim {
         }
 
         private boolean mayHold() {
-            return lease == null ? System.nanoTime() - joinedNanos < whole.toNanos() : lease.isAlive();
+            return lease == null ? client.nanoTime() - bornNanos < whole.toNanos() : lease.isAlive();
         }
     }
 }

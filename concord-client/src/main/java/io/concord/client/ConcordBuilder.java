@@ -18,7 +18,7 @@ public final class ConcordBuilder {
 
     ConcordBuilder() {}
 
-    /** Sets the addresses of the cluster, such as {@code https://h1:9443,https://h2:9443}. */
+    /** Sets the addresses of the cluster, such as {@code https://h1:9443,https://h2:9443}, or of an embedded store. */
     public ConcordBuilder endpoints(String addresses) {
         return set(ClientKey.ENDPOINTS, addresses);
     }
@@ -68,8 +68,9 @@ public final class ConcordBuilder {
         var context = Thread.currentThread().getContextClassLoader();
         var loader = context == null ? ConcordBuilder.class.getClassLoader() : context;
         var settings = ClientSettings.read(ClientSettings.DEFAULT_URI, properties, loader);
-        return new ConcordClient(
-                HttpStoreConnection.open(settings, ConcordException::of),
-                settings.transport().timeout());
+        var connection = HttpStoreConnection.open(settings, ConcordException::of);
+        var client = new ConcordClient(connection, settings.transport().timeout());
+        connection.attach(client);
+        return client;
     }
 }

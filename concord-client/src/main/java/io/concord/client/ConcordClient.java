@@ -7,15 +7,18 @@ import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.jcache.spi.EmbeddedLink;
 import io.concord.jcache.transport.HttpStoreConnection;
 import io.concord.jcache.transport.Request;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** A client with its connection, and with the leases, watches and registrations that it keeps alive. */
-final class ConcordClient implements Concord {
+final class ConcordClient implements Concord, EmbeddedLink.Client {
     private final HttpStoreConnection connection;
     private final Duration timeout;
     private final Registrations registrations;
@@ -23,6 +26,13 @@ final class ConcordClient implements Concord {
     private final Entries<String> entries;
     private final QueuedLocks locks;
     private final FoundServices services;
+    private final Set<Expiring> expiring = ConcurrentHashMap.newKeySet();
+
+    /** A lease, a lock or a registered instance, which the cluster can end without telling the client. */
+    interface Expiring {
+        /** See {@link ConcordClient#checkLeases}. */
+        CompletableFuture<?> check(boolean mayAsk);
+    }
 
     ConcordClient(HttpStoreConnection connection, Duration timeout) {
         this.connection = connection;
@@ -86,6 +96,22 @@ final class ConcordClient implements Concord {
         registrations.close();
         leases.close();
         connection.close();
+    }
+
+    @Override
+    public CompletableFuture<?> checkLeases(boolean mayAsk) {
+        return CompletableFuture.allOf(
+                expiring.stream().map(each -> each.check(mayAsk)).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Returns everything that {@link #checkLeases} checks. Each element adds and removes itself. */
+    Set<Expiring> expiring() {
+        return expiring;
+    }
+
+    /** Returns the clock for times to live. */
+    long nanoTime() {
+        return connection.nanoTime();
     }
 
     HttpStoreConnection connection() {

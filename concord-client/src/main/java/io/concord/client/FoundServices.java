@@ -35,6 +35,7 @@ final class FoundServices implements Services {
     @Override
     public CompletableFuture<Registration> registerAsync(Instance instance) {
         var presence = new Presence(instance);
+        client.expiring().add(presence);
         var first = presence.renew().thenApply(answer -> answer);
         return client.begin(presence::end, first, "instance '" + instance.id() + "'", Optional::empty);
     }
@@ -100,7 +101,7 @@ final class FoundServices implements Services {
     }
 
     /** A registered instance, which registers again three times in its time to live. */
-    private final class Presence {
+    private final class Presence implements ConcordClient.Expiring {
         private final Request request;
         private final Request removal;
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
@@ -130,9 +131,19 @@ final class FoundServices implements Services {
             return last;
         }
 
+        @Override
+        public synchronized CompletableFuture<?> check(boolean mayAsk) {
+            if (ended || !mayAsk) {
+                return CompletableFuture.completedFuture(null);
+            }
+            last = CompletableFuture.allOf(last, client.ask(request));
+            return last;
+        }
+
         /** Removes the instance after the last renewal has been answered, which would register it again. */
         synchronized CompletableFuture<?> end() {
             ended = true;
+            client.expiring().remove(this);
             return last.handle((answer, failure) -> answer)
                     .thenCompose(answer -> client.connection().send(removal));
         }

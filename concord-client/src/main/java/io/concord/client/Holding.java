@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A lock that this client holds, with a lease or until its own time to live is over. */
-final class Holding implements HeldLock, KeptLease.Dependent {
+final class Holding implements HeldLock, KeptLease.Dependent, ConcordClient.Expiring {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final ConcordClient client;
@@ -20,6 +20,8 @@ final class Holding implements HeldLock, KeptLease.Dependent {
 
     /** When the lock may end; without a lease. */
     private volatile long endNanos;
+
+    private volatile boolean isLost;
 
     // Guarded by this.
     private Runnable alarm = () -> {};
@@ -40,6 +42,8 @@ final class Holding implements HeldLock, KeptLease.Dependent {
 
     /** Begins to watch for the loss of the lock. */
     void begin() {
+        client.expiring().add(this);
+        over.thenRun(() -> client.expiring().remove(this));
         if (lease == null) {
             awaitEnd();
         } else {
@@ -77,7 +81,7 @@ final class Holding implements HeldLock, KeptLease.Dependent {
         if (lease != null) {
             return lease.remaining();
         }
-        return Duration.ofNanos(Math.max(endNanos - System.nanoTime(), 0));
+        return Duration.ofNanos(Math.max(endNanos - client.nanoTime(), 0));
     }
 
     @Override
@@ -93,8 +97,32 @@ final class Holding implements HeldLock, KeptLease.Dependent {
     @Override
     public void lose() {
         if (over.complete(null)) {
+            isLost = true;
             client.complete(lost);
         }
+    }
+
+    @Override
+    public CompletableFuture<?> check(boolean mayAsk) {
+        if (lease == null) {
+            awaitEnd();
+        }
+        var isQueued = mayAsk && !over.isDone()
+                ? client.entries()
+                        .listAsync(prefix())
+                        .thenApply(places -> places.stream().anyMatch(place -> place.revision() == token))
+                : CompletableFuture.completedFuture(true);
+        return isQueued.thenCompose(queued -> {
+            if (!queued) {
+                lose();
+            }
+            return told();
+        });
+    }
+
+    @Override
+    public CompletableFuture<Void> told() {
+        return isLost ? lost.copy() : CompletableFuture.completedFuture(null);
     }
 
     private synchronized void awaitEnd() {
@@ -115,7 +143,7 @@ final class Holding implements HeldLock, KeptLease.Dependent {
         if (lease != null) {
             throw new IllegalStateException(queue.subject() + " has a lease, which the client renews");
         }
-        long sentNanos = System.nanoTime();
+        long sentNanos = client.nanoTime();
         long nextNanos = sentNanos + ttl.toNanos();
         if (nextNanos - endNanos < 0) {
             endNanos = nextNanos;

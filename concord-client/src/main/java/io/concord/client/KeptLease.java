@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * A lease that is renewed three times in its time to live. It counts as lost when no renewal has succeeded for two thirds of that
  * time, measured from when the last successful one was sent. The cluster counts from a later moment.
  */
-final class KeptLease implements Lease {
+final class KeptLease implements Lease, ConcordClient.Expiring {
     private static final int RENEWALS = 3;
     private static final int PAUSES = 10;
 
@@ -28,6 +29,7 @@ final class KeptLease implements Lease {
     private final Registrations.Open registration;
     private volatile long renewedNanos;
     private volatile boolean over;
+    private volatile boolean isLost;
 
     /** A lock that ends with the lease. */
     interface Dependent {
@@ -36,6 +38,9 @@ final class KeptLease implements Lease {
 
         /** Called when the lease, and with it the lock, is lost. */
         void lose();
+
+        /** Completes when the application was told of a loss; at once if there is none. */
+        CompletableFuture<Void> told();
     }
 
     private KeptLease(ConcordClient client, long id, Duration ttl, long sentNanos) {
@@ -60,9 +65,10 @@ final class KeptLease implements Lease {
     }
 
     static CompletableFuture<KeptLease> grant(ConcordClient client, Duration ttl) {
-        long sentNanos = System.nanoTime();
+        long sentNanos = client.nanoTime();
         return client.write(new DataOperation.GrantLease(ttl.toMillis())).thenApply(outcome -> {
             var lease = new KeptLease(client, ((DataOutcome.LeaseAlive) outcome).leaseId(), ttl, sentNanos);
+            client.expiring().add(lease);
             lease.awaitLoss();
             client.later(lease.third, lease::renew);
             return lease;
@@ -76,7 +82,7 @@ final class KeptLease implements Lease {
 
     @Override
     public Duration remaining() {
-        var left = ttl.minusNanos(System.nanoTime() - renewedNanos);
+        var left = ttl.minusNanos(client.nanoTime() - renewedNanos);
         return over || left.isNegative() ? Duration.ZERO : left;
     }
 
@@ -102,26 +108,51 @@ final class KeptLease implements Lease {
         dependents.remove(dependent);
     }
 
+    @Override
+    public CompletableFuture<?> check(boolean mayAsk) {
+        if (remaining().compareTo(third) <= 0) {
+            lose();
+        }
+        var renewal = mayAsk && !over ? renewOnce() : CompletableFuture.completedFuture(false);
+        return renewal.thenCompose(renewed -> isLost ? told() : CompletableFuture.completedFuture(null));
+    }
+
+    private CompletableFuture<Void> told() {
+        return CompletableFuture.allOf(
+                Stream.concat(Stream.of(lost), dependents.stream().map(Dependent::told))
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
     private void renew() {
         if (over) {
             return;
         }
-        long sentNanos = System.nanoTime();
-        client.connection().write(new DataOperation.KeepLease(id), third).whenComplete((reply, failure) -> {
-            if (failure == null) {
-                renewedNanos = sentNanos;
-                check();
-                client.later(third, this::renew);
-            } else if (RefusedException.is(Waiting.causeOf(failure), ErrorCode.LEASE_NOT_FOUND)) {
-                lose();
-            } else {
-                client.later(third.dividedBy(PAUSES), this::renew);
+        renewOnce().thenAccept(renewed -> {
+            if (renewed) {
+                checkDependents();
             }
+            client.later(renewed ? third : third.dividedBy(PAUSES), this::renew);
         });
     }
 
+    /** Completes with whether the cluster has renewed the lease. */
+    private CompletableFuture<Boolean> renewOnce() {
+        long sentNanos = client.nanoTime();
+        return client.connection()
+                .write(new DataOperation.KeepLease(id), third)
+                .handle((reply, failure) -> {
+                    if (failure == null) {
+                        renewedNanos = sentNanos;
+                    } else if (RefusedException.is(Waiting.causeOf(failure), ErrorCode.LEASE_NOT_FOUND)) {
+                        lose();
+                    }
+                    return failure == null;
+                })
+                .toCompletableFuture();
+    }
+
     /** Finds out whether another client has released a lock that ends with this lease. */
-    private void check() {
+    private void checkDependents() {
         var before = List.copyOf(dependents);
         if (before.isEmpty()) {
             return;
@@ -147,7 +178,9 @@ final class KeptLease implements Lease {
 
     void lose() {
         if (!over) {
+            isLost = true;
             over = true;
+            client.expiring().remove(this);
             dependents.forEach(Dependent::lose);
             client.complete(lost);
         }
@@ -155,6 +188,7 @@ final class KeptLease implements Lease {
 
     private CompletableFuture<?> end() {
         over = true;
+        client.expiring().remove(this);
         dependents.forEach(Dependent::lose);
         return client.write(new DataOperation.RevokeLease(id));
     }

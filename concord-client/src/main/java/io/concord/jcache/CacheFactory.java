@@ -135,7 +135,7 @@ record CacheFactory(ConcordCacheManager manager, ManagerEnvironment environment,
             case OFF -> NearCache.none(connection, namespace);
             case VALIDATED -> NearCache.validated(connection, namespace, limits);
             case BOUNDED -> {
-                var near = NearCache.bounded(connection, namespace, limits, settings.staleness(), System::nanoTime);
+                var near = NearCache.bounded(connection, namespace, limits, settings.staleness(), connection::nanoTime);
                 watch.join(near);
                 yield near;
             }

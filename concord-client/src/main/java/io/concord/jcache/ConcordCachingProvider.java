@@ -66,7 +66,10 @@ public class ConcordCachingProvider implements CachingProvider {
             properties.putAll(given);
         }
         try {
-            return new ConcordCacheManager(this, key, properties, environments.apply(key, properties));
+            var environment = environments.apply(key, properties);
+            var manager = new ConcordCacheManager(this, key, properties, environment);
+            environment.connection().attach(manager::close);
+            return manager;
         } catch (IllegalArgumentException e) {
             throw new CacheException("cannot create a cache manager for " + key.uri() + ": " + e.getMessage(), e);
         }

@@ -1,8 +1,10 @@
 package io.concord.jcache.settings;
 
+import io.concord.jcache.spi.EmbeddedLink;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -19,6 +21,7 @@ import java.util.Properties;
  * @param proxy the HTTP proxy to the cluster; empty for a direct connection
  * @param standingConnection whether requests may go over a standing connection
  * @param ttls times to live for caches whose configuration does not set an expiry policy, by the names of the caches
+ * @param embedded the store in this JVM; it replaces address and token when the client connects, see {@link #at}
  */
 public record ClientSettings(
         ClusterAddress address,
@@ -29,7 +32,8 @@ public record ClientSettings(
         NearSettings near,
         Optional<InetSocketAddress> proxy,
         boolean standingConnection,
-        Map<String, Duration> ttls) {
+        Map<String, Duration> ttls,
+        Optional<EmbeddedAddress> embedded) {
 
     /**
      * The URI of the default manager. It names no host: the address is the {@link ClientKey#ENDPOINTS} of the settings, or by
@@ -48,7 +52,23 @@ public record ClientSettings(
                 NearSettings.STANDARD,
                 Optional.empty(),
                 true,
-                Map.of());
+                Map.of(),
+                Optional.empty());
+    }
+
+    /** Returns these settings for a client of an embedded store. */
+    public ClientSettings at(EmbeddedLink link) {
+        return new ClientSettings(
+                new ClusterAddress(List.of(link.endpoint())),
+                new TokenOrigin.Fixed(link.token()),
+                tls,
+                transport,
+                values,
+                near,
+                proxy,
+                standingConnection,
+                ttls,
+                embedded);
     }
 
     /** The address of the local cluster that {@code concord dev} starts. */

@@ -24,20 +24,48 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
     private static final Pattern PROXY = Pattern.compile("([^:/@\\s]+|\\[[0-9A-Fa-f:.]+]):(\\d{1,5})");
 
     ClientSettings read(URI uri) {
+        var embedded = embedded(uri);
+        // An embedded store has its own token and no TLS. The settings for a cluster may name files that are not here.
+        boolean isCluster = embedded.isEmpty() && embeddedText(uri).isEmpty();
         var settings = new ClientSettings(
-                address(uri),
-                token(),
-                tls(),
+                isCluster ? address(uri) : ClientSettings.LOCAL,
+                isCluster ? token() : new TokenOrigin.None(),
+                isCluster ? tls() : TlsSettings.STANDARD,
                 TransportSettings.of(sources),
                 values(),
                 NearSettings.of(nearMode(), sources),
-                proxy(),
+                isCluster ? proxy() : Optional.empty(),
                 standingConnection(),
-                ttls());
+                ttls(),
+                embedded);
         if (!sources.problems().isEmpty()) {
             throw new IllegalSettingsException(sources.problems(), null);
         }
         return settings;
+    }
+
+    /** Returns the store in this JVM. That of a test overrides all sources but the application's properties and the URI. */
+    private Optional<EmbeddedAddress> embedded(URI uri) {
+        boolean isGiven = sources.property(ClientKey.ENDPOINTS).isPresent() || !uri.equals(ClientSettings.DEFAULT_URI);
+        var ofTest = isGiven ? Optional.<EmbeddedAddress>empty() : EmbeddedAddress.ofTest(loader);
+        return ofTest.or(() -> embeddedText(uri).flatMap(found -> {
+            try {
+                return Optional.of(EmbeddedAddress.of(found.value().toString(), loader));
+            } catch (IllegalArgumentException e) {
+                sources.report(found.place() + ": " + e.getMessage());
+                return Optional.empty();
+            }
+        }));
+    }
+
+    private Optional<SettingSources.Found> embeddedText(URI uri) {
+        var ofManager =
+                new SettingSources.Found(uri.getScheme() + ":" + uri.getSchemeSpecificPart(), "the URI of the manager");
+        return sources.property(ClientKey.ENDPOINTS)
+                .or(() -> uri.equals(ClientSettings.DEFAULT_URI)
+                        ? sources.ambient(ClientKey.ENDPOINTS)
+                        : Optional.of(ofManager))
+                .filter(found -> EmbeddedAddress.isOne(found.value().toString()));
     }
 
     private ClusterAddress address(URI uri) {

@@ -6,6 +6,8 @@ import io.concord.core.operation.Reply;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.jcache.settings.ClientSettings;
+import io.concord.jcache.settings.EmbeddedAddress;
+import io.concord.jcache.spi.EmbeddedLink;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to a cluster over HTTP and WebSockets. It sends nothing before the first operation, so opening it never waits for
@@ -36,9 +39,14 @@ public final class HttpStoreConnection implements StoreConnection {
     private final TokenSource tokens;
     private final TransportEnvironment environment;
     private final Set<WatchStream> watches = ConcurrentHashMap.newKeySet();
+    private final @Nullable EmbeddedLink link;
     private volatile boolean closed;
 
-    private HttpStoreConnection(ClientSettings settings, Function<Failure, ? extends RuntimeException> exceptions) {
+    private HttpStoreConnection(
+            ClientSettings settings,
+            @Nullable EmbeddedLink link,
+            Function<Failure, ? extends RuntimeException> exceptions) {
+        this.link = link;
         var tls = Tls.context(settings.tls());
         threads = new ClientThreads();
         environment = new TransportEnvironment(
@@ -77,14 +85,27 @@ public final class HttpStoreConnection implements StoreConnection {
     }
 
     /**
-     * Opens a connection. Reads the truststore and the key store, but no other file.
+     * Opens a connection. Reads the truststore and the key store, but no other file. Starts an embedded store that does not run.
      *
      * @param exceptions makes the exception of a failure
-     * @throws io.concord.jcache.settings.IllegalSettingsException if one of them cannot be used
+     * @throws io.concord.jcache.settings.IllegalSettingsException if a file or that store cannot be used
      */
     public static HttpStoreConnection open(
             ClientSettings settings, Function<Failure, ? extends RuntimeException> exceptions) {
-        return new HttpStoreConnection(settings, exceptions);
+        var link = settings.embedded().map(EmbeddedAddress::link).orElse(null);
+        return new HttpStoreConnection(link == null ? settings : settings.at(link), link, exceptions);
+    }
+
+    @Override
+    public long nanoTime() {
+        return link == null ? System.nanoTime() : link.nanoTime();
+    }
+
+    @Override
+    public void attach(EmbeddedLink.Client client) {
+        if (link != null) {
+            link.attach(client);
+        }
     }
 
     @Override
@@ -163,6 +184,9 @@ public final class HttpStoreConnection implements StoreConnection {
         standing.ifPresent(StandingExchange::close);
         http.close();
         threads.close();
+        if (link != null) {
+            link.close();
+        }
     }
 
     private CompletionStage<Reply> submit(Pending pending) {

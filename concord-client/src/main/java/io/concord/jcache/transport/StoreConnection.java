@@ -4,6 +4,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.jcache.spi.EmbeddedLink;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +41,14 @@ public interface StoreConnection extends AutoCloseable {
      * WatchObserver#begun} is called when the subscription is active.
      */
     Subscription watch(Namespace namespace, WatchObserver observer);
+
+    /** Returns the clock for times to live: {@link System#nanoTime}, plus the time by which an embedded store was advanced. */
+    default long nanoTime() {
+        return System.nanoTime();
+    }
+
+    /** Names the client that uses this connection. Only an embedded store calls the client. */
+    default void attach(EmbeddedLink.Client client) {}
 
     /** Fails the operations in flight and releases threads and connections. Idempotent. */
     @Override

@@ -155,7 +155,8 @@ class DnsOutageTest {
                 plain.near(),
                 plain.proxy(),
                 standing,
-                Map.of());
+                Map.of(),
+                Optional.empty());
     }
 
     private static void increment(StoreConnection client) {

@@ -124,7 +124,8 @@ class HttpStoreConnectionTest {
                 settings.near(),
                 Optional.of(address),
                 true,
-                Map.of());
+                Map.of(),
+                Optional.empty());
 
         assertThat(value(connect(through).write(increment()))).isEqualTo(1);
     }

@@ -159,7 +159,8 @@ class RoutingTest {
                 plain.near(),
                 proxy,
                 false,
-                Map.of());
+                Map.of(),
+                Optional.empty());
         var routing = opened(new Routing(settings, this::resolve, environment, threads.tunnels()));
         dnsAnswers = true;
         routing.lookUp(endpoint).join();

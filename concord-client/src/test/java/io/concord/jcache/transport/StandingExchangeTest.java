@@ -343,7 +343,8 @@ class StandingExchangeTest {
                         plain.near(),
                         plain.proxy(),
                         false,
-                        Map.of()),
+                        Map.of(),
+                        Optional.empty()),
                 Exceptions::of));
 
         for (int i = 1; i <= 20; i++) {
