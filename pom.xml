@@ -16,6 +16,7 @@
     <module>concord-server-war</module>
     <module>concord-client</module>
     <module>concord-jcache-client</module>
+    <module>concord-embedded</module>
     <module>concord-config</module>
     <module>concord-openfeature</module>
     <module>concord-spring-adapter</module>
@@ -75,6 +76,9 @@
     <bucket4j.version>8.21.0</bucket4j.version>
     <picocli.version>4.7.7</picocli.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <!-- The container of the embedded server. -->
+    <embedded.tomcat.version>11.0.29</embedded.tomcat.version>
+    <embedded.resteasy.version>7.0.6.Final</embedded.resteasy.version>
     <bouncycastle.version>1.87</bouncycastle.version>
 
     <junit.version>6.1.3</junit.version>
@@ -192,6 +196,11 @@
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-embedded</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.concord</groupId>

@@ -1,0 +1,94 @@
+package io.concord.embedded;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time in which a class with {@link ConcordTest} runs, as its thread and the threads that it starts see it. Clients and Spring
+ * find the store here, so that no system property is needed.
+ */
+final class TestScope implements AutoCloseable {
+    // Justification: the code that asks has no other connection to the test.
+    private static final InheritableThreadLocal<TestScope> CURRENT = new InheritableThreadLocal<>();
+
+    private final List<String> entries;
+    private final boolean isSpring;
+    private final @Nullable TestScope outer;
+
+    // Guarded by this.
+    private final List<EmbeddedConcord> owned = new ArrayList<>();
+    private @Nullable EmbeddedConcord store;
+
+    private volatile boolean closed;
+
+    /** Begins a scope on this thread. */
+    TestScope(List<String> entries, boolean isSpring) {
+        this.entries = entries;
+        this.isSpring = isSpring;
+        this.outer = current().orElse(null);
+        CURRENT.set(this);
+    }
+
+    /** Returns the scope of this thread. A thread of a pool may have inherited one that has ended. */
+    static Optional<TestScope> current() {
+        return Optional.ofNullable(CURRENT.get()).filter(scope -> !scope.closed);
+    }
+
+    /** Starts a store with the entries of {@link ConcordTest#entries}. */
+    static EmbeddedConcord startStore(List<String> entries) {
+        var started = EmbeddedConcord.start();
+        try {
+            entries.forEach(entry -> load(started, entry));
+            return started;
+        } catch (RuntimeException e) {
+            started.close();
+            throw e;
+        }
+    }
+
+    private static void load(EmbeddedConcord into, String entry) {
+        int end = entry.indexOf('=');
+        if (end < 1) {
+            throw new IllegalArgumentException("the entry '" + entry + "' of @ConcordTest is not key=value");
+        }
+        into.put(entry.substring(0, end), entry.substring(end + 1));
+    }
+
+    /** Returns whether Spring's test framework starts the application, whose context then has the store. */
+    boolean isSpring() {
+        return isSpring;
+    }
+
+    /** Returns the store, and starts it at the first call. With Spring it is empty until the application starts. */
+    synchronized Optional<EmbeddedConcord> store() {
+        if (store == null && !isSpring) {
+            startNew();
+        }
+        return Optional.ofNullable(store);
+    }
+
+    /** Starts another store for this scope. The scope closes it, unless {@link #use} is called for it. */
+    synchronized EmbeddedConcord startNew() {
+        var started = startStore(entries);
+        owned.add(started);
+        store = started;
+        return started;
+    }
+
+    /** Uses the store of an application context, which may outlast this scope. */
+    synchronized void use(EmbeddedConcord ofContext) {
+        owned.remove(ofContext);
+        store = ofContext;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (CURRENT.get() == this) {
+            CURRENT.set(outer);
+        }
+        owned.forEach(EmbeddedConcord::close);
+    }
+}

@@ -1,0 +1,106 @@
+package io.concord.embedded.node;
+
+import io.concord.core.command.Command;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Reply;
+import io.concord.core.state.KeyspaceView;
+import io.concord.server.service.Deadline;
+import io.concord.server.service.ReplicatedLog;
+import io.concord.server.service.UnavailableException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** The faults that a test has asked for between the services and the log. They outlast a restart of the node. */
+final class LogFaults {
+    private final AtomicReference<@Nullable Runnable> afterWrite = new AtomicReference<>();
+    private volatile boolean available = true;
+
+    void setAvailable(boolean now) {
+        available = now;
+    }
+
+    void afterNextWrite(Runnable task) {
+        afterWrite.set(task);
+    }
+
+    void clear() {
+        available = true;
+        afterWrite.set(null);
+    }
+
+    /** Returns the log with these faults. */
+    ReplicatedLog around(ReplicatedLog log) {
+        return new Disturbed(log);
+    }
+
+    private static boolean isRenewal(Command command) {
+        return command instanceof Command.Batch batch
+                ? batch.writes().stream().allMatch(LogFaults::isRenewal)
+                : command instanceof Command.Write write && write.operation() instanceof DataOperation.KeepLease;
+    }
+
+    private static <T> CompletionStage<T> unavailable() {
+        return CompletableFuture.failedFuture(
+                UnavailableException.noLeader("a test has made this store unavailable; nothing happened"));
+    }
+
+    private final class Disturbed implements ReplicatedLog {
+        private final ReplicatedLog log;
+
+        Disturbed(ReplicatedLog log) {
+            this.log = log;
+        }
+
+        @Override
+        public CompletionStage<Reply> append(Command command, Deadline deadline) {
+            if (!available) {
+                return unavailable();
+            }
+            var task = isRenewal(command) ? null : afterWrite.getAndSet(null);
+            var applied = log.append(command, deadline);
+            return task == null ? applied : applied.whenComplete((reply, failure) -> task.run());
+        }
+
+        @Override
+        public CompletionStage<KeyspaceView> linearizableView(Deadline deadline) {
+            return available ? log.linearizableView(deadline) : unavailable();
+        }
+
+        @Override
+        public KeyspaceView localView() {
+            return log.localView();
+        }
+
+        @Override
+        public KeyspaceView staleView() {
+            return log.staleView();
+        }
+
+        @Override
+        public long undecidedEntries() {
+            return log.undecidedEntries();
+        }
+
+        @Override
+        public void onApplied(Runnable listener) {
+            log.onApplied(listener);
+        }
+
+        @Override
+        public void onStopped(Runnable listener) {
+            log.onStopped(listener);
+        }
+
+        @Override
+        public long clusterTimeMillis() {
+            return log.clusterTimeMillis();
+        }
+
+        @Override
+        public boolean knowsClusterTime() {
+            return log.knowsClusterTime();
+        }
+    }
+}
