@@ -3,6 +3,7 @@ package io.concord.jcache.transport;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.net.http.HttpClient;
+import java.util.Arrays;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ final class ClientEnd implements Executor {
     private static final @Nullable Method SHUTDOWN_NOW = shutdownNow();
 
     private final Executor threads;
+    private final ThreadGroup group = Thread.currentThread().getThreadGroup();
     private volatile @Nullable Thread selector;
 
     ClientEnd(Executor threads) {
@@ -44,7 +46,18 @@ final class ClientEnd implements Executor {
             }
         } else if (thread != null) {
             thread.interrupt();
+        } else {
+            interruptByName(client);
         }
+    }
+
+    /** Finds the thread of a client that was never used. Its name has the number that the client's text ends with. */
+    private void interruptByName(HttpClient client) {
+        var name = client.toString().replaceFirst(".*\\((\\d+)\\)$", "HttpClient-$1-SelectorManager");
+        var all = new Thread[2 * group.activeCount() + 1];
+        Arrays.stream(all, 0, group.enumerate(all))
+                .filter(thread -> thread.getName().equals(name))
+                .forEach(Thread::interrupt);
     }
 
     private static boolean isSelector(Thread thread) {
