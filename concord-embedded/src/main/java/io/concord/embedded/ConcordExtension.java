@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,7 +18,11 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Does what {@link ConcordTest} promises. It uses only what JUnit 5.9 has, too. */
 final class ConcordExtension
-        implements BeforeAllCallback, TestInstancePreConstructCallback, BeforeEachCallback, ParameterResolver {
+        implements BeforeAllCallback,
+                TestInstancePreConstructCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(ConcordExtension.class);
     private static final String SPRING_EXTENSION = "org.springframework.test.context.junit.jupiter.SpringExtension";
@@ -50,6 +55,12 @@ final class ConcordExtension
         boolean hasApplication = scope(context).isSpring();
         // JUnit closes this after the clients of the test, and before it creates the instance for the next one.
         context.getStore(NAMESPACE).put(store, new Closing<AutoCloseable>(() -> store.reset(hasApplication)));
+    }
+
+    /** Ends the faults before JUnit closes the clients, which would wait for their timeout. */
+    @Override
+    public void afterEach(ExtensionContext context) {
+        scope(context).store().ifPresent(EmbeddedConcord::endFaults);
     }
 
     @Override

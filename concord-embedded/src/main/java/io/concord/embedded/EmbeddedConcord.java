@@ -211,7 +211,7 @@ public final class EmbeddedConcord implements AutoCloseable {
         tellClients();
     }
 
-    private void endFaults() {
+    void endFaults() {
         store.links().forEach(link -> link.relay().setState(Relay.State.OPEN));
         setAvailable(true);
     }

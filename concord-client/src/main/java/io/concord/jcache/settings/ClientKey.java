@@ -14,7 +14,7 @@ public enum ClientKey {
     ENDPOINTS(
             "concord.client.endpoints",
             "addresses of the cluster: `concord://h1:9443,h2:9443/`, `concord+http://h1:9080/`, or a "
-                    + "list of `https://` and `http://` addresses"),
+                    + "list of `https://` and `http://` addresses; `concord:mem:NAME` or `concord:file:DIRECTORY` for an embedded store"),
     TOKEN(
             "concord.client.token",
             "bearer token, alone or with its header; prefer a file or a supplier, which can renew it"),

@@ -1,0 +1,62 @@
+package io.concord.embedded;
+
+import io.concord.client.Concord;
+import java.lang.management.ManagementFactory;
+import java.net.URL;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TimeZone;
+import javax.management.ObjectName;
+
+/** An application that uses a store in every way, and prints each trace that this leaves in its JVM. */
+final class HostApplication {
+    private HostApplication() {}
+
+    /** Runs as {@code traces}, or as {@code open DIRECTORY}, which leaves the store open. */
+    public static void main(String[] arguments) throws Exception {
+        if (arguments[0].equals("open")) {
+            System.out.println(Concord.builder()
+                    .endpoints("concord:file:" + arguments[1])
+                    .connect()
+                    .entries()
+                    .increment("starts", 1));
+            return;
+        }
+        // The JDK itself sets user.timezone when it first needs it.
+        TimeZone.getDefault();
+        Set<ObjectName> beans = ManagementFactory.getPlatformMBeanServer().queryNames(null, null);
+        Map<Object, Object> properties = new HashMap<>(System.getProperties());
+        Set<Thread> threads = Thread.getAllStackTraces().keySet();
+
+        try (var store = EmbeddedConcord.start()) {
+            use(store);
+            print("bean", ManagementFactory.getPlatformMBeanServer().queryNames(null, null), beans);
+        }
+
+        print("thread", Thread.getAllStackTraces().keySet(), threads);
+        print("property", System.getProperties().entrySet(), properties.entrySet());
+        // Throws an error if Tomcat has taken the only place for such a factory.
+        URL.setURLStreamHandlerFactory(protocol -> null);
+    }
+
+    private static void use(EmbeddedConcord store) {
+        var concord = store.client().timeout(Duration.ofMinutes(1)).connect();
+        concord.entries().put("greeting", "hello");
+        concord.entries().listAsync("").join();
+        concord.locks().acquire("nightly", Duration.ZERO);
+        store.advance(Duration.ofMinutes(1));
+        store.restart();
+        concord.watch("", change -> {});
+        concord.entries().delete("greeting");
+        store.connect();
+    }
+
+    private static <T> void print(String kind, Set<T> now, Set<T> before) {
+        var added = new HashSet<>(now);
+        added.removeAll(before);
+        added.forEach(each -> System.out.println(kind + " " + each));
+    }
+}

@@ -1,0 +1,16 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>org.example</groupId>
+  <artifactId>outside</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <description>Projects of users, which know nothing of this build. OutsideProjectsIT builds a copy of them.</description>
+
+  <modules>
+    <module>plain</module>
+    <module>boot-tomcat</module>
+    <module>boot-netty</module>
+  </modules>
+</project>
