@@ -45,6 +45,12 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
+    <!-- The node of 'concord dev' without Open Liberty. Optional, so that the tests of other modules do not get it from here. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-embedded</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
@@ -123,6 +129,13 @@
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- The client's jar has copies of classes of concord-core. -->
+                <filter>
+                  <artifact>io.concord:concord-client</artifact>
+                  <excludes>
+                    <exclude>io/concord/core/**</exclude>
                   </excludes>
                 </filter>
                 <!-- Algorithms that are not used, because the JDK signs the certificates. They would be a third of the jar. -->

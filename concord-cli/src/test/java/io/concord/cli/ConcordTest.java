@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.nimbusds.jwt.SignedJWT;
 import io.concord.cli.console.Terminal;
 import io.concord.cli.dev.cluster.FakeLiberty;
+import io.concord.cli.dev.layout.ClusterDirectory;
+import io.concord.cli.dev.layout.ClusterSettings;
 import io.concord.cli.dev.layout.FreePorts;
 import io.concord.cli.dev.layout.NodeLayout;
 import java.io.IOException;
@@ -116,6 +118,35 @@ class ConcordTest {
         assertThat(err.toString())
                 .contains("node n1 ended with exit code 137; its log: " + home)
                 .contains("all nodes have ended");
+    }
+
+    @Test
+    void the_data_of_one_kind_of_node_is_refused_by_the_other_kind_and_stays_unchanged() {
+        var directory = new ClusterDirectory(home.resolve(".concord"));
+        directory.prepare();
+
+        var liberty = new ClusterSettings(1, first.httpPort(), first.clusterPort());
+        directory.write(liberty);
+        assertThat(concord("dev", "--embedded", "--detach")).isEqualTo(1);
+        assertThat(err.toString()).contains("belongs to a cluster of Open Liberty servers", "--data DIR");
+        assertThat(directory.settings()).contains(liberty);
+
+        var embedded = new ClusterSettings(1, first.httpPort(), first.clusterPort(), true);
+        directory.write(embedded);
+        assertThat(concord("dev", "--detach")).isEqualTo(1);
+        assertThat(err.toString()).contains("belongs to an embedded node", "Start it with --embedded");
+        assertThat(directory.settings()).contains(embedded);
+        assertThat(directory.root().resolve("nodes")).doesNotExist();
+    }
+
+    @Test
+    void options_that_an_embedded_node_does_not_have_are_wrong_usage() {
+        assertThat(concord("dev", "--embedded", "--nodes", "3")).isEqualTo(2);
+        assertThat(err.toString()).contains("--embedded starts one node");
+        assertThat(concord("dev", "--embedded", "--cluster-port", "7900")).isEqualTo(2);
+        assertThat(err.toString()).contains("an embedded node has no cluster port");
+
+        assertThat(home.resolve(".concord")).doesNotExist();
     }
 
     @Test

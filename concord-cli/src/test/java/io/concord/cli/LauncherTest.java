@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +76,35 @@ class LauncherTest {
                 .contains("Building Concord: the first time this downloads about 450 MB")
                 .contains("built with -q -DskipTests package")
                 .contains("-jar " + project.resolve("concord-cli/target/concord-cli.jar") + " dev --nodes 1");
+    }
+
+    @Test
+    void open_liberty_is_built_only_for_a_start_that_needs_it() throws Exception {
+        fakeJava("21");
+        script(
+                project.resolve("mvnw"),
+                "echo \"built with $*\"; /bin/mkdir -p concord-cli/target/lib; : > concord-cli/target/concord-cli.jar");
+
+        assertThat(run(Map.of(), launcher(), "dev --detach --embedded").text())
+                .contains("built with -q -Dmaven.test.skip=true -pl concord-cli -am package")
+                .endsWith(" dev --detach --embedded\n");
+        for (var line : List.of(
+                "dev --embedded",
+                "put dev 1",
+                "dev env",
+                "dev --data d status",
+                "dev stop",
+                "dev token",
+                "dev --help")) {
+            assertThat(run(Map.of(), launcher(), line).text())
+                    .startsWith("java ")
+                    .endsWith(" " + line + "\n");
+        }
+
+        script(project.resolve("mvnw"), "echo \"built with $*\"; " + buildCommands());
+        assertThat(run(Map.of(), launcher(), "dev --data env").text())
+                .contains("built with -q -DskipTests package")
+                .endsWith(" dev --data env\n");
     }
 
     @Test
@@ -219,9 +249,13 @@ class LauncherTest {
     }
 
     private Ended run(Map<String, String> environment, Path command) throws Exception {
-        var builder = new ProcessBuilder(command.toString(), "dev", "--nodes", "1")
-                .directory(temporary.toFile())
-                .redirectErrorStream(true);
+        return run(environment, command, "dev --nodes 1");
+    }
+
+    private Ended run(Map<String, String> environment, Path command, String arguments) throws Exception {
+        var words = new ArrayList<>(List.of(command.toString()));
+        words.addAll(List.of(arguments.split(" ")));
+        var builder = new ProcessBuilder(words).directory(temporary.toFile()).redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().put("PATH", path.toString());
         builder.environment().putAll(environment);

@@ -32,7 +32,9 @@ import picocli.CommandLine.ScopeType;
         name = "dev",
         description = {
             "Starts a secured cluster on this machine, prints how to use it, and stops it on Ctrl-C.",
-            "The next start in the same directory finds the data again."
+            "The next start in the same directory finds the data again.",
+            "The quickest start is one node without Open Liberty:",
+            "  concord dev --embedded"
         },
         synopsisSubcommandLabel = "[stop | status | env | token]",
         exitCodeList = {"0:done", "1:failed; the message says why", "2:wrong usage"})
@@ -67,6 +69,13 @@ public final class DevCommand extends TerminalCommand {
                     "Cluster port of the first node. The other nodes use the next ports (default: 7800, or as last time).")
     private @Nullable Integer clusterPort;
 
+    @Option(
+            names = "--embedded",
+            description =
+                    "Start one node without Open Liberty, in seconds. It has no HTTPS, cluster port, /health, /metrics"
+                            + " or /openapi.")
+    private boolean embedded;
+
     @Option(names = "--detach", description = "Return when the cluster is ready, and leave it running.")
     private boolean detach;
 
@@ -98,13 +107,28 @@ public final class DevCommand extends TerminalCommand {
 
     @Override
     public Integer call() {
-        new ServerInstallation(libertyHome()).verify();
+        if (embedded) {
+            refuseClusterOptions();
+        } else {
+            new ServerInstallation(libertyHome()).verify();
+        }
         ClusterDirectory directory = directory();
         directory.requireOwn();
         directory.prepare();
         DirectoryLock lock = DirectoryLock.take(directory);
         try (lock) {
             return start(directory);
+        }
+    }
+
+    private void refuseClusterOptions() {
+        if (nodes != null && nodes != 1) {
+            throw CommandFailure.usage(
+                    "--nodes is " + nodes + ", but --embedded starts one node. Omit one of the two options");
+        }
+        if (clusterPort != null) {
+            throw CommandFailure.usage("--cluster-port is " + clusterPort
+                    + ", but an embedded node has no cluster port. Omit this option or --embedded");
         }
     }
 
@@ -143,7 +167,8 @@ public final class DevCommand extends TerminalCommand {
     }
 
     private int run(LocalCluster cluster) {
-        print("Starting " + cluster.layout().nodes().size() + " nodes in "
+        print("Starting "
+                + (embedded ? "an embedded node" : cluster.layout().nodes().size() + " nodes") + " in "
                 + cluster.layout().directory() + " ...");
         cluster.startAll();
         cluster.awaitReady(startTimeout, new StartDisplay(terminal())::show);
@@ -157,11 +182,13 @@ public final class DevCommand extends TerminalCommand {
     }
 
     private ClusterSettings settle(ClusterDirectory directory) {
-        ClusterSettings known = directory.settings().orElse(ClusterSettings.DEFAULT);
+        ClusterSettings known =
+                directory.settings().orElse(embedded ? ClusterSettings.EMBEDDED : ClusterSettings.DEFAULT);
         var wanted = new ClusterSettings(
                 nodes == null ? known.nodes() : nodes,
                 httpPort == null ? known.httpPortBase() : httpPort,
-                clusterPort == null ? known.clusterPortBase() : clusterPort);
+                clusterPort == null ? known.clusterPortBase() : clusterPort,
+                embedded);
         directory.settings().ifPresent(recorded -> wanted.requireSameNodes(recorded, directory));
         return wanted;
     }
@@ -190,9 +217,7 @@ public final class DevCommand extends TerminalCommand {
     private final class Env extends TerminalCommand {
         @Override
         public Integer call() {
-            var access = new QuickStart(recorded().layout());
-            access.refreshAuthHeader();
-            access.exports().forEach(this::print);
+            new QuickStart(recorded().layout()).exports().forEach(this::print);
             return ExitCodes.OK;
         }
     }
@@ -223,7 +248,7 @@ public final class DevCommand extends TerminalCommand {
 
         @Override
         public Integer call() {
-            print(recorded().layout().files().tokens().mint(subject, group, validity));
+            print(recorded().token(subject, group, validity));
             return ExitCodes.OK;
         }
     }

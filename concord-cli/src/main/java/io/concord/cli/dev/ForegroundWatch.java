@@ -32,7 +32,8 @@ record ForegroundWatch(LocalCluster cluster, Terminal terminal) {
         }
         if (!cluster.isClosing()) {
             terminal.warn("all nodes have ended; the data is in "
-                    + cluster.layout().directory() + ". Start them again with 'concord dev'");
+                    + cluster.layout().directory() + ". Start them again with 'concord dev"
+                    + (cluster.layout().embedded() ? " --embedded'" : "'"));
         }
         return ExitCodes.FAILED;
     }

@@ -2,6 +2,7 @@ package io.concord.cli.dev;
 
 import io.concord.cli.console.ShellText;
 import io.concord.cli.console.Terminal;
+import io.concord.cli.dev.cluster.RecordedCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.NodeLayout;
@@ -25,13 +26,13 @@ record QuickStart(ClusterLayout layout) {
      * @param options that name the data directory in further commands; empty for the default directory
      */
     void print(Terminal terminal, boolean detached, String options) {
-        refreshAuthHeader();
+        String token = refreshAuthHeader();
         terminal.print("");
         terminal.print("The cluster is ready:");
         layout.nodes().forEach(node -> terminal.print("  " + describe(node)));
         terminal.print("");
         terminal.print("An admin token, valid for " + TOKEN_VALIDITY.toHours() + " hours:");
-        terminal.print(exportToken());
+        terminal.print(export(token));
         terminal.print("");
         terminal.print("Try it, in any shell:");
         requests().forEach(terminal::print);
@@ -57,26 +58,24 @@ record QuickStart(ClusterLayout layout) {
                 header + " -X DELETE " + url);
     }
 
-    /** Returns shell commands that give access to the cluster. */
+    /** Returns shell commands that give access to the cluster, with a new token that the header file gets, too. */
     List<String> exports() {
         return List.of(
                 // They would override or contradict the exported variables.
                 "unset CONCORD_PROFILE CONCORD_TOKEN_FILE CONCORD_CA_FILE",
                 "export CONCORD_ENDPOINTS="
                         + layout.endpoints().stream().map(URI::toString).collect(Collectors.joining(",")),
-                exportToken());
+                export(refreshAuthHeader()));
     }
 
-    private String exportToken() {
-        return "export CONCORD_TOKEN=" + freshToken();
+    private static String export(String token) {
+        return "export CONCORD_TOKEN=" + token;
     }
 
-    /** Writes a new token to the header file that the printed curl commands use. */
-    void refreshAuthHeader() {
-        layout.files().writeAuthHeader(freshToken());
-    }
-
-    private String freshToken() {
-        return layout.files().tokens().mint("developer", TokenGroup.ADMIN, TOKEN_VALIDITY);
+    /** Writes a new token to the header file that the printed curl commands use, and returns it. */
+    String refreshAuthHeader() {
+        String token = new RecordedCluster(layout).token("developer", TokenGroup.ADMIN, TOKEN_VALIDITY);
+        layout.files().writeAuthHeader(token);
+        return token;
     }
 }

@@ -12,14 +12,15 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Creates a proof that this machine has the secret of the nodes. It is valid for a minute and does not contain the secret. */
-final class SecretProof {
+public final class SecretProof {
     private static final String HMAC = "HmacSHA256";
     private static final String HEADER = "{\"typ\":\"concord-secret+jwt\",\"alg\":\"HS256\"}";
     private static final String PURPOSE = "concord administrator 1";
 
     private SecretProof() {}
 
-    static String of(Path file, String cluster, Instant now) {
+    /** Returns the proof as a bearer token for the cluster with this name. */
+    public static String of(Path file, String cluster, Instant now) {
         try {
             var payload = "{\"aud\":\"" + cluster + "\",\"iat\":" + now.getEpochSecond() + "}";
             return proof(SavedText.read(file).strip(), payload);

@@ -3,6 +3,7 @@ package io.concord.cli.dev.cluster;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.dev.cluster.NodeHealth.Phase;
+import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.NodeLayout;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -26,6 +27,11 @@ public final class HealthProbe {
             .proxy(HttpClient.Builder.NO_PROXY)
             .connectTimeout(Duration.ofSeconds(1))
             .build();
+
+    /** Like {@link #check(NodeLayout)}, also for an embedded node, which has no {@code /health}. */
+    NodeHealth check(ClusterLayout layout, NodeLayout node) {
+        return layout.embedded() ? new EmbeddedAdmin(layout).health(ANSWER_TIMEOUT) : check(node);
+    }
 
     /** Asks a node once whether it is ready. Takes at most two seconds. */
     public NodeHealth check(NodeLayout node) {

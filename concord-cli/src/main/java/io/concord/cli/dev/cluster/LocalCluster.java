@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * A cluster of Open Liberty servers that this JVM starts. It stops them in {@link #close}, after a failed start, and when the JVM
+ * A cluster whose nodes this JVM starts as processes. It stops them in {@link #close}, after a failed start, and when the JVM
  * ends, unless they were {@linkplain #release released}. Thread-safe.
  */
 public final class LocalCluster implements AutoCloseable {
@@ -77,12 +77,10 @@ public final class LocalCluster implements AutoCloseable {
      */
     public void start(String nodeId) {
         NodeLayout node = layout.node(nodeId);
-        new ServerInstallation(layout.libertyHome()).verify();
         processes.start(nodeId, () -> {
-            node.requireFreePorts();
+            layout.requireFreePorts(node);
             layout.files().prepare();
-            layout.files().makeKeys();
-            return launcher.launch(node, layout.isFounding(nodeId), layout.credentials(nodeId));
+            return launcher.launch(node);
         });
     }
 
@@ -121,7 +119,7 @@ public final class LocalCluster implements AutoCloseable {
     /** Returns the health that a node reports now, or {@link NodeHealth.Phase#DEAD} if it does not run. */
     public NodeHealth health(String nodeId) {
         return isRunning(nodeId)
-                ? probe.check(layout.node(nodeId))
+                ? probe.check(layout, layout.node(nodeId))
                 : new NodeHealth(NodeHealth.Phase.DEAD, "the process does not run");
     }
 
@@ -204,7 +202,8 @@ public final class LocalCluster implements AutoCloseable {
         layout.nodes().forEach(node -> forget(node.id()));
     }
 
-    private void forget(String nodeId) {
+    /** Synchronized, so that the shutdown hook does not let the JVM end while another thread has yet to delete the record. */
+    private synchronized void forget(String nodeId) {
         if (processes.forget(nodeId)) {
             layout.recordFounders();
             ProcessRecord.delete(files(nodeId).process());

@@ -26,12 +26,18 @@ record NodeEnvironment(ClusterLayout layout, LaunchOptions options) {
 
     Map<String, String> of(
             NodeLayout node, boolean founding, MemberCredentials credentials, Map<String, String> inherited) {
-        var environment = new HashMap<>(inherited);
-        environment.keySet().removeIf(name -> NOT_INHERITED.stream().anyMatch(name::startsWith));
+        var environment = inheritable(inherited);
         environment.putAll(settings(node, founding, credentials));
         addJvmArguments(environment, layout.files().node(node.id()).temporary());
         environment.putAll(options.environment());
         environment.putAll(options.nodeEnvironment().getOrDefault(node.id(), Map.of()));
+        return environment;
+    }
+
+    /** Returns a copy of the variables without those that a node must not inherit. */
+    static Map<String, String> inheritable(Map<String, String> variables) {
+        var environment = new HashMap<>(variables);
+        environment.keySet().removeIf(name -> NOT_INHERITED.stream().anyMatch(name::startsWith));
         return environment;
     }
 
@@ -49,7 +55,7 @@ record NodeEnvironment(ClusterLayout layout, LaunchOptions options) {
         settings.put("CONCORD_LOG_CONSOLE_FORMAT", "simple");
         settings.put("CONCORD_NODE_ID", node.id());
         settings.put("CONCORD_DATA_DIR", files.data().toString());
-        settings.put("CONCORD_AUDIT_FILE", files.logs().resolve("audit.jsonl").toString());
+        settings.put("CONCORD_AUDIT_FILE", files.auditLog().toString());
         settings.put("CONCORD_CLUSTER_NAME", layout.name());
         settings.put("CONCORD_CLUSTER_MEMBERS", layout.members());
         settings.put("CONCORD_CLUSTER_BOOTSTRAP", Boolean.toString(founding));

@@ -1,13 +1,17 @@
 package io.concord.cli.dev.cluster;
 
 import io.concord.cli.console.CommandFailure;
-import io.concord.cli.dev.keys.MemberCredentials;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.NodeFiles;
 import io.concord.cli.dev.layout.NodeLayout;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Starts the servers of a cluster.
@@ -23,16 +27,10 @@ record NodeLauncher(ClusterLayout layout, LaunchOptions options) {
      */
     private static final String IGNORING_TERMINAL_SIGNALS = "trap '' INT HUP; exec \"$0\" \"$@\"";
 
-    /**
-     * Starts the node and records its process. If the record cannot be written, the process is killed.
-     *
-     * @param founding whether the node never had data, so that an empty data directory is no loss
-     */
-    Process launch(NodeLayout node, boolean founding, MemberCredentials credentials) {
+    /** Creates the keys that the node needs, starts it and records its process. If that fails, the process is killed. */
+    Process launch(NodeLayout node) {
         NodeFiles files = layout.files().node(node.id());
-        files.prepare();
-        Process process = start(
-                node, files, new NodeEnvironment(layout, options).of(node, founding, credentials, System.getenv()));
+        Process process = layout.embedded() ? startEmbedded(node, files) : startLiberty(node, files);
         try {
             ProcessRecord.of(process.toHandle()).write(files.process());
             return process;
@@ -42,11 +40,40 @@ record NodeLauncher(ClusterLayout layout, LaunchOptions options) {
         }
     }
 
-    private Process start(NodeLayout node, NodeFiles files, Map<String, String> environment) {
+    private Process startLiberty(NodeLayout node, NodeFiles files) {
         var installation = new ServerInstallation(layout.libertyHome());
-        String script = installation.script().toString();
-        var builder = new ProcessBuilder(
-                        "/bin/sh", "-c", IGNORING_TERMINAL_SIGNALS, script, "run", ServerInstallation.SERVER_NAME)
+        installation.verify();
+        layout.files().makeKeys();
+        var environment = new NodeEnvironment(layout, options)
+                .of(node, layout.isFounding(node.id()), layout.credentials(node.id()), System.getenv());
+        var command = List.of(installation.script().toString(), "run", ServerInstallation.SERVER_NAME);
+        return start(node, files, command, environment);
+    }
+
+    private Process startEmbedded(NodeLayout node, NodeFiles files) {
+        layout.files().makeTokensSecret();
+        var command = new ArrayList<String>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(options.jvmArguments());
+        command.addAll(
+                List.of("-Djava.io.tmpdir=" + files.temporary(), "-cp", classPath(), EmbeddedNode.class.getName()));
+        command.addAll(
+                List.of(layout.directory().toString(), layout.name(), node.id(), Integer.toString(node.httpPort())));
+        return start(node, files, command, NodeEnvironment.inheritable(System.getenv()));
+    }
+
+    /** Returns the class path of this JVM with absolute paths, because the node has another working directory. */
+    private static String classPath() {
+        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private Process start(NodeLayout node, NodeFiles files, List<String> command, Map<String, String> environment) {
+        files.prepare();
+        var shell = new ArrayList<>(List.of("/bin/sh", "-c", IGNORING_TERMINAL_SIGNALS));
+        shell.addAll(command);
+        var builder = new ProcessBuilder(shell)
                 .directory(files.root().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(files.consoleLog().toFile())

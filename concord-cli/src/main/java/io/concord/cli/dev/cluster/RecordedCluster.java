@@ -1,6 +1,7 @@
 package io.concord.cli.dev.cluster;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.NodeFiles;
 import io.concord.cli.dev.layout.NodeLayout;
@@ -39,6 +40,22 @@ public record RecordedCluster(ClusterLayout layout) {
         }
     }
 
+    /**
+     * Returns a new token that the cluster accepts.
+     *
+     * @throws CommandFailure if the node is embedded and does not run
+     */
+    public String token(String subject, TokenGroup group, Duration validity) {
+        if (!layout.embedded()) {
+            return layout.files().tokens().mint(subject, group, validity);
+        }
+        if (running().isEmpty()) {
+            throw CommandFailure.local("the embedded node in " + layout.directory()
+                    + " does not run, and only the node can create a token. Start it with 'concord dev --embedded'");
+        }
+        return new EmbeddedAdmin(layout).createToken(subject, group, validity);
+    }
+
     /** Returns the state of each node, in the order of the nodes. */
     public List<NodeStatus> status() {
         var probe = new HealthProbe();
@@ -70,7 +87,7 @@ public record RecordedCluster(ClusterLayout layout) {
                     : "the process ended unexpectedly; log: " + files(node).consoleLog();
             return new NodeStatus(node, OptionalLong.empty(), new NodeHealth(NodeHealth.Phase.DEAD, why));
         }
-        return new NodeStatus(node, OptionalLong.of(process.get().pid()), probe.check(node));
+        return new NodeStatus(node, OptionalLong.of(process.get().pid()), probe.check(layout, node));
     }
 
     private Map<String, ProcessHandle> running() {

@@ -97,8 +97,14 @@ public record ClusterDirectory(Path root) {
     /** Creates the signing key and the secret in {@link #tokensSecret} if they do not exist. */
     public void makeKeys() {
         signingKey();
+        makeTokensSecret();
+    }
+
+    /** Creates the secret in {@link #tokensSecret} if it does not exist. */
+    public void makeTokensSecret() {
         Path file = tokensSecret();
         if (!Files.exists(file)) {
+            PrivateFiles.createDirectories(root.resolve("keys"));
             PrivateFiles.write(file, RandomSecret.make() + "\n");
         }
     }

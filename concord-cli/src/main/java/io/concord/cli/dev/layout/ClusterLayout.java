@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
  * @param nodes 1 to 7 nodes with distinct ids and distinct ports
  * @param directory the data directory; made absolute
  * @param libertyHome the {@code wlp} directory of the Open Liberty that contains the server {@code concord}
+ * @param embedded whether the only node runs without Open Liberty; it then has no port but that for HTTP
  */
-public record ClusterLayout(String name, List<NodeLayout> nodes, Path directory, Path libertyHome) {
+public record ClusterLayout(String name, List<NodeLayout> nodes, Path directory, Path libertyHome, boolean embedded) {
     /** Maximum number of nodes. Seven voters survive three failures; more would only make every write slower. */
     public static final int NODES_MAX = 7;
 
@@ -29,7 +30,14 @@ public record ClusterLayout(String name, List<NodeLayout> nodes, Path directory,
         libertyHome = libertyHome.toAbsolutePath().normalize();
         requireCount(nodes.size());
         requireDistinctIds(nodes);
-        requireDistinctPorts(nodes);
+        if (!embedded) {
+            requireDistinctPorts(nodes);
+        }
+    }
+
+    /** Creates the layout of a cluster of Open Liberty servers. */
+    public ClusterLayout(String name, List<NodeLayout> nodes, Path directory, Path libertyHome) {
+        this(name, nodes, directory, libertyHome, false);
     }
 
     /** Returns nodes {@code n1} to {@code nN} on consecutive ports, as {@code concord dev} uses them. */
@@ -65,7 +73,16 @@ public record ClusterLayout(String name, List<NodeLayout> nodes, Path directory,
 
     /** Throws {@link CommandFailure} if another process listens on a port of the cluster. */
     public void requireFreePorts() {
-        nodes.forEach(NodeLayout::requireFreePorts);
+        nodes.forEach(this::requireFreePorts);
+    }
+
+    /** Throws {@link CommandFailure} if another process listens on a port of the node. */
+    public void requireFreePorts(NodeLayout node) {
+        if (embedded) {
+            node.http().requireFree();
+        } else {
+            node.requireFreePorts();
+        }
     }
 
     /** Returns whether a node never had data, so that it starts as a founding member. */

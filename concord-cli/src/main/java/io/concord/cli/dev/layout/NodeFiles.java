@@ -38,6 +38,11 @@ public record NodeFiles(Path root) {
         return root.resolve("logs");
     }
 
+    /** Returns the audit log. */
+    public Path auditLog() {
+        return logs().resolve("audit.jsonl");
+    }
+
     /** Returns the file with the console output of the server since its last start. */
     public Path consoleLog() {
         return root.resolve("console.log");

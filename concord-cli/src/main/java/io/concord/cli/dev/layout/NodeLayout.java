@@ -50,9 +50,13 @@ public record NodeLayout(String id, int httpPort, int clusterPort) {
     /** Returns every port that must be free before this node starts. */
     List<PortUse> ports() {
         return List.of(
-                new PortUse(id, "HTTP", httpPort, "--http-port"),
+                http(),
                 new PortUse(id, "HTTPS, HTTP port + " + HTTPS_OFFSET, httpsPort(), "--http-port"),
                 new PortUse(id, "the cluster", clusterPort, "--cluster-port"));
+    }
+
+    PortUse http() {
+        return new PortUse(id, "HTTP", httpPort, "--http-port");
     }
 
     private static void requirePort(String id, String what, int port, int max) {

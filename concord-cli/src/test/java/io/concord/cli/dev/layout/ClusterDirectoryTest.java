@@ -87,9 +87,9 @@ class ClusterDirectoryTest {
     @Test
     void settings_of_a_later_format_are_refused() throws Exception {
         directory().prepare();
-        Files.writeString(directory().root().resolve("cluster.properties"), "format=2\nnodes=3\n");
+        Files.writeString(directory().root().resolve("cluster.properties"), "format=3\nnodes=3\n");
 
-        assertThatThrownBy(() -> directory().settings()).hasMessageContaining("has format 2");
+        assertThatThrownBy(() -> directory().settings()).hasMessageContaining("has format 3");
     }
 
     @Test
