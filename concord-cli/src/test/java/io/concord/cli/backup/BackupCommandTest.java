@@ -2,10 +2,10 @@ package io.concord.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import io.concord.cli.Concord;
+import io.concord.cli.Shell;
 import io.concord.cli.console.Terminal;
-import io.concord.cli.remote.FakeEndpoints;
 import io.concord.core.access.Grant;
 import io.concord.core.access.Grantee;
 import io.concord.core.access.KeyPattern;
@@ -24,7 +24,6 @@ import io.concord.core.model.NamespaceSettings;
 import io.concord.core.model.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +34,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupCommandTest {
@@ -50,20 +48,8 @@ class BackupCommandTest {
     @TempDir
     Path directory;
 
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-    private final FakeEndpoints endpoints = new FakeEndpoints();
-    private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
-
-    /** The behaviour of a fake node. */
-    private interface Handler {
-        void answer(HttpExchange exchange) throws IOException;
-    }
-
-    @AfterEach
-    void stop() {
-        endpoints.close();
-    }
+    @RegisterExtension
+    final Shell shell = new Shell();
 
     /** {@code BackupFileTest} in the core module covers damage to every bit and a cut at every byte. */
     @Test
@@ -72,7 +58,7 @@ class BackupCommandTest {
         var file = directory.resolve("a.backup");
         Files.write(file, whole);
         assertThat(concord("verify", file.toString(), "--output", "json")).isZero();
-        assertThat(out.toString())
+        assertThat(shell.out.toString())
                 .contains("\"revision\":9", "\"entries\":1", "\"namespaces\":1", "\"rules\":1", "\"digest\":\"");
 
         for (int i : new int[] {0, whole.length / 2, whole.length - 1}) {
@@ -83,29 +69,32 @@ class BackupCommandTest {
             Files.write(file, Arrays.copyOf(whole, i));
             assertThat(concord("verify", file.toString())).as("cut at %d", i).isEqualTo(3);
         }
-        assertThat(err.toString()).contains(file + ": backup has", "Do not restore this file");
+        assertThat(shell.err.toString()).contains(file + ": backup has", "Do not restore this file");
         var good = Files.write(directory.resolve("b.backup"), whole);
         assertThat(concord("verify", file.toString(), good.toString(), "--output", "json"))
                 .isEqualTo(3);
-        assertThat(out.toString()).contains(good.toString());
+        assertThat(shell.out.toString()).contains(good.toString());
         assertThat(concord("verify", directory.resolve("none").toString())).isEqualTo(1);
-        assertThat(err.toString()).contains("there is no " + directory.resolve("none"));
+        assertThat(shell.err.toString()).contains("there is no " + directory.resolve("none"));
     }
 
     @Test
     void a_new_backup_is_complete_and_private_and_named_by_time_and_revision() throws IOException {
-        var node = serving(backup("c1", NOW, 12_345));
+        shell.given("put a 1", "put b 2", "rules put staff --group staff --grant read:default:a");
 
-        assertThat(concord("create", "--endpoint", node, "--dir", directory.toString()))
-                .as(err.toString())
+        assertThat(atServer("create", "--dir", directory.toString()))
+                .as(shell.err.toString())
                 .isZero();
 
-        var file = directory.resolve("concord-20261130T021500Z-r12345.backup");
-        assertThat(directory).isDirectoryContaining(file::equals);
+        assertThat(names()).hasSize(1);
+        var file = directory.resolve(names().get(0));
+        var created =
+                Instant.ofEpochMilli(new BackupFile(file).summary().header().createdMillis());
+        var second = created.truncatedTo(ChronoUnit.SECONDS).toString();
+        assertThat(file).hasFileName("concord-" + second.replaceAll("[-:]", "") + "-r2.backup");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(Files.readAllBytes(file)).isEqualTo(backup("c1", NOW, 12_345));
-        assertThat(out.toString()).contains(file.toString(), "12345", "2026-11-30T02:15:00Z");
-        assertThat(out.toString().lines()).anyMatch(line -> line.matches("rules +1"));
+        assertThat(Files.readAllBytes(file)).isEqualTo(shell.tap().last().answerBytes());
+        assertThat(shell.rows()).contains("file|" + file, "revision|2", "created|" + created, "rules|1");
     }
 
     /** Before JDK 17.0.14, {@code createDirectories} refuses a symbolic link to a directory. */
@@ -114,8 +103,8 @@ class BackupCommandTest {
         var link = Files.createSymbolicLink(
                 directory.resolve("backups"), Files.createDirectory(directory.resolve("volume")));
 
-        assertThat(concord("create", "--endpoint", serving(backup("c1", NOW, 9)), "--dir", link.toString()))
-                .as(err.toString())
+        assertThat(atServer("create", "--dir", link.toString()))
+                .as(shell.err.toString())
                 .isZero();
 
         assertThat(directory.resolve("volume")).isNotEmptyDirectory();
@@ -132,7 +121,7 @@ class BackupCommandTest {
         });
 
         assertThat(concord("create", "--endpoint", cutting + "," + serving(whole), "--dir", directory.toString()))
-                .as(err.toString())
+                .as(shell.err.toString())
                 .isZero();
 
         assertThat(cut).containsExactly(1);
@@ -145,8 +134,8 @@ class BackupCommandTest {
         Files.setLastModifiedTime(abandoned, FileTime.from(Instant.now().minus(Duration.ofMinutes(61))));
         var onItsWay = Files.createFile(directory.resolve(".concord-2.part"));
 
-        assertThat(concord("create", "--endpoint", serving(backup("c1", NOW, 9)), "--dir", directory.toString()))
-                .as(err.toString())
+        assertThat(atServer("create", "--dir", directory.toString()))
+                .as(shell.err.toString())
                 .isZero();
 
         assertThat(abandoned).doesNotExist();
@@ -215,7 +204,7 @@ class BackupCommandTest {
         for (var target : List.of(link, directory)) {
             assertThat(concord("create", "--endpoint", "http://127.0.0.1:1", "--file", target.toString()))
                     .isEqualTo(2);
-            assertThat(err.toString())
+            assertThat(shell.err.toString())
                     .contains("--file " + target
                             + " exists and is not a regular file. Choose a new file, or a regular file to");
         }
@@ -239,39 +228,29 @@ class BackupCommandTest {
                         "--keep-count",
                         "1"))
                 .isEqualTo(3);
-        var refusing = node(exchange -> {
-            byte[] body = "{\"code\":\"forbidden\",\"effect\":\"refused\",\"detail\":\"no\"}"
-                    .getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(403, body.length);
-            exchange.getResponseBody().write(body);
-        });
-        assertThat(concord("create", "--endpoint", refusing, "--dir", directory.toString()))
-                .isEqualTo(4);
+        shell.logIn("bob", "concord-reader");
+        assertThat(atServer("create", "--dir", directory.toString())).isEqualTo(4);
 
         assertThat(names()).containsExactly(String.valueOf(old.getFileName()));
     }
 
     @Test
     void old_backups_of_the_same_cluster_are_deleted_and_other_files_stay() throws IOException {
+        shell.settings.setting("concord.cluster.name", "orders");
+        shell.given("put greeting hello");
+        var first = directory.resolve("first");
+        shell.given("backup create --file " + first);
+        var cluster = new BackupFile(first).summary().header().clusterId();
+        Files.delete(first);
         var now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        var ancient = write(backup("c1", now.minus(Duration.ofDays(40)), 1));
-        var old = write(backup("c1", now.minus(Duration.ofDays(9)), 2));
-        var young = write(backup("c1", now.minus(Duration.ofDays(2)), 3));
+        var ancient = write(backup(cluster, now.minus(Duration.ofDays(40)), 1));
+        var old = write(backup(cluster, now.minus(Duration.ofDays(9)), 2));
+        var young = write(backup(cluster, now.minus(Duration.ofDays(2)), 3));
         var foreign = write(backup("c2", now.minus(Duration.ofDays(50)), 4));
         var broken = Files.write(directory.resolve("concord-20200101T000000Z-r1.backup"), new byte[3]);
         var other = Files.write(directory.resolve("notes.txt"), new byte[3]);
 
-        var node = serving(backup("c1", now, 9));
-        assertThat(concord(
-                        "create",
-                        "--endpoint",
-                        node,
-                        "--dir",
-                        directory.toString(),
-                        "--keep-days",
-                        "7",
-                        "--keep-count",
-                        "3"))
+        assertThat(atServer("create", "--dir", directory.toString(), "--keep-days", "7", "--keep-count", "3"))
                 .isZero();
 
         assertThat(ancient).doesNotExist();
@@ -280,17 +259,25 @@ class BackupCommandTest {
         assertThat(foreign).exists();
         assertThat(broken).exists();
         assertThat(other).exists();
-        assertThat(concord("create", "--endpoint", node, "--dir", directory.toString(), "--keep-days", "7"))
+        assertThat(atServer("create", "--dir", directory.toString(), "--keep-days", "7"))
                 .isZero();
         assertThat(old).doesNotExist();
         assertThat(young).exists();
-        assertThat(concord("create", "--endpoint", node, "--dir", directory.toString(), "--keep-count", "1"))
+        assertThat(atServer("create", "--dir", directory.toString(), "--keep-count", "1"))
                 .isZero();
         assertThat(young).doesNotExist();
 
         assertThat(concord("list", "--dir", directory.toString())).isZero();
-        assertThat(out.toString().lines()).hasSize(4).first().asString().startsWith("NAME");
-        assertThat(out.toString()).contains("damaged", "-r9.backup", "orders").doesNotContain("notes.txt");
+        assertThat(shell.out.toString().lines()).hasSize(4).first().asString().startsWith("NAME");
+        assertThat(shell.out.toString())
+                .contains(
+                        "damaged",
+                        names().stream()
+                                .filter(name -> name.startsWith("concord-"))
+                                .max(String::compareTo)
+                                .orElseThrow(),
+                        "orders")
+                .doesNotContain("notes.txt");
     }
 
     @Test
@@ -301,7 +288,7 @@ class BackupCommandTest {
 
         assertThat(concord("list", "--dir", directory.toString())).isZero();
 
-        assertThat(out.toString().lines())
+        assertThat(shell.out.toString().lines())
                 .satisfiesExactly(
                         heading -> assertThat(heading.split(" +"))
                                 .containsExactly("NAME", "CREATED", "REVISION", "ENTRIES", "RULES", "BYTES", "CLUSTER"),
@@ -319,7 +306,7 @@ class BackupCommandTest {
                                         String.valueOf(cut.getFileName()), "-", "-", "-", "-", "200", "damaged"));
         assertThat(concord("list", "--dir", directory.toString(), "--output", "json"))
                 .isZero();
-        assertThat(out.toString())
+        assertThat(shell.out.toString())
                 .contains("\"entries\":1,\"rules\":1,", "backup has no valid end: the file is incomplete or damaged");
     }
 
@@ -335,107 +322,92 @@ class BackupCommandTest {
     @Test
     void a_restore_begins_sends_all_records_and_finishes_with_the_totals() throws IOException {
         var file = write(backup("c1", NOW, 9));
-        var node = restoring("\"rules\":1,\"rulesLeftOut\":0");
+        shell.given("put replaced 1");
 
-        assertThat(concord("restore", file.toString(), "--endpoint", node, "--force", "--output", "json"))
-                .as(err.toString())
+        assertThat(atServer("restore", file.toString(), "--force", "--output", "json"))
+                .as(shell.err.toString())
                 .isZero();
 
-        assertThat(heard).hasSize(3);
-        assertThat(heard.get(0))
+        var restore = "/v1/cluster/restore/"
+                + shell.tap().requests().get(0).answerJson().get("id");
+        assertThat(heard()).hasSize(3);
+        assertThat(heard().get(0))
                 .startsWith("POST /v1/cluster/restore {\"revision\":9,")
                 .contains("\"force\":true");
-        assertThat(heard.get(1)).startsWith("PUT /v1/cluster/restore/7/0 ").contains("greeting");
-        assertThat(heard.get(2))
-                .startsWith("POST /v1/cluster/restore/7/finish {\"entries\":1,\"namespaces\":1")
+        assertThat(heard().get(1)).startsWith("PUT " + restore + "/0 ").contains("greeting");
+        assertThat(heard().get(2))
+                .startsWith("POST " + restore + "/finish {\"entries\":1,\"namespaces\":1")
                 .contains("\"rules\":1");
-        assertThat(out.toString()).contains("\"revision\":1000000009", "\"rules\":1,\"rulesLeftOut\":0");
+        assertThat(shell.out.toString()).contains("\"revision\":1000000009", "\"rules\":1,\"rulesLeftOut\":0");
+        assertThat(shell.read("/v1/kv/greeting")).isEqualTo("hello");
+        assertThat(shell.http("GET", "/v1/kv/replaced", "").statusCode()).isEqualTo(404);
     }
 
     @Test
     void a_restore_reports_which_access_rules_are_in_force() throws IOException {
         var file = write(backup("c1", NOW, 9)).toString();
+        var withoutRules = directory.resolve("empty.backup").toString();
+        shell.given("backup create --file " + withoutRules);
 
-        assertThat(concord("restore", file, "--endpoint", restoring("\"rules\":1,\"rulesLeftOut\":0")))
-                .isZero();
-        assertThat(out.toString())
+        assertThat(atServer("restore", file)).isZero();
+        assertThat(shell.out.toString())
                 .contains("The cluster had no access rules; those of the backup are now in force.")
                 .doesNotContain("ignored. See");
-        assertThat(concord("restore", file, "--endpoint", restoring("\"rules\":0,\"rulesLeftOut\":1")))
-                .isZero();
-        assertThat(out.toString())
+        assertThat(atServer("restore", file, "--force")).isZero();
+        assertThat(shell.out.toString())
                 .contains("The cluster keeps its access rules; those of the backup were ignored. See");
-        assertThat(out.toString().lines()).anyMatch(line -> line.matches("rulesLeftOut +1"));
-        assertThat(concord("restore", file, "--endpoint", restoring("\"rules\":0,\"rulesLeftOut\":0")))
-                .isZero();
-        assertThat(out.toString()).contains("The backup has no access rules; the cluster keeps its own.");
-    }
-
-    /** Starts a node that accepts a restore and reports these access rules. */
-    private String restoring(String rules) throws IOException {
-        return node(exchange -> {
-            byte[] body = (exchange.getRequestURI().getPath().endsWith("/finish")
-                            ? "{\"revision\":1000000009,\"entries\":1,\"namespaces\":1," + rules + ",\"digest\":\"d\"}"
-                            : "{\"id\":7,\"sequence\":0}")
-                    .getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
-        });
+        assertThat(shell.out.toString().lines()).anyMatch(line -> line.matches("rulesLeftOut +1"));
+        assertThat(atServer("restore", withoutRules, "--force")).isZero();
+        assertThat(shell.out.toString()).contains("The backup has no access rules; the cluster keeps its own.");
     }
 
     @Test
     void a_refused_restore_is_cancelled_and_a_damaged_backup_is_not_sent() throws IOException {
         var file = write(backup("c1", NOW, 9));
-        var node = node(exchange -> {
-            boolean begins = exchange.getRequestURI().getPath().equals("/v1/cluster/restore");
-            byte[] body = (begins
-                            ? "{\"id\":7,\"sequence\":0}"
-                            : "{\"code\":\"storage-full\",\"effect\":\"refused\",\"detail\":\"full\"}")
-                    .getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(begins ? 201 : 507, body.length);
-            exchange.getResponseBody().write(body);
-        });
+        shell.settings.setting("concord.limits.store-bytes-max", "1");
+        // The store accepts writes until it is above its limit.
+        shell.given("put filler 1");
 
-        assertThat(concord("restore", file.toString(), "--endpoint", node)).isEqualTo(4);
+        assertThat(atServer("restore", file.toString(), "--force")).isEqualTo(4);
 
-        assertThat(heard).hasSize(3);
-        assertThat(heard.get(2)).startsWith("DELETE /v1/cluster/restore/7");
-        assertThat(err.toString()).contains("full (storage-full, 507)");
-        heard.clear();
+        assertThat(heard()).hasSize(3);
+        assertThat(heard().get(2)).startsWith("DELETE /v1/cluster/restore/");
+        assertThat(shell.err.toString()).contains("(storage-full, 507)");
+        assertThat(shell.json("GET", "/v1/cluster/restore", "")).doesNotContainKey("restore");
         byte[] damaged = Files.readAllBytes(file);
         damaged[damaged.length - 1] ^= 1;
         Files.write(file, damaged);
-        assertThat(concord("restore", file.toString(), "--endpoint", node)).isEqualTo(3);
-        assertThat(heard).isEmpty();
+        assertThat(atServer("restore", file.toString())).isEqualTo(3);
+        assertThat(heard()).hasSize(3);
     }
 
     @Test
     void the_restore_of_a_lost_client_can_be_cancelled() throws IOException {
-        var node = inTheMiddle("{\"revision\":3,\"restore\":{\"id\":7,\"sequence\":2,\"entries\":40}}", 1);
+        var first = beginRestore();
+        assertThat(atServer("restore", "--abort")).as(shell.err.toString()).isZero();
+        assertThat(shell.out.toString())
+                .contains("restore " + first + " was cancelled; none of its entries are in the store");
 
-        assertThat(concord("restore", "--abort", "--endpoint", node))
-                .as(err.toString())
-                .isZero();
-        assertThat(out.toString()).contains("restore 7 was cancelled; none of its entries are in the store");
-        assertThat(concord("restore", "--abort", "--endpoint", node, "--output", "json"))
-                .isZero();
-        assertThat(out.toString().strip()).isEqualTo("{\"aborted\":true,\"id\":7}");
+        var second = beginRestore();
+        assertThat(atServer("restore", "--abort", "--output", "json")).isZero();
+        assertThat(shell.out.toString().strip()).isEqualTo("{\"aborted\":true,\"id\":" + second + "}");
 
-        assertThat(heard.subList(0, 2))
-                .satisfiesExactly(
-                        first -> assertThat(first).startsWith("GET /v1/cluster/restore "),
-                        second -> assertThat(second).startsWith("DELETE /v1/cluster/restore/7 "));
+        assertThat(shell.tap().lines()).startsWith("GET /v1/cluster/restore", "DELETE /v1/cluster/restore/" + first);
     }
 
     @Test
     void an_abort_succeeds_if_no_restore_is_running_or_it_has_just_ended() throws IOException {
-        assertThat(concord("restore", "--abort", "--endpoint", inTheMiddle("{\"revision\":3}", 0)))
-                .isZero();
-        assertThat(out.toString().strip()).isEqualTo("no restore is running");
+        assertThat(atServer("restore", "--abort")).isZero();
+        assertThat(shell.out.toString().strip()).isEqualTo("no restore is running");
 
-        assertThat(concord("restore", "--abort", "--endpoint", inTheMiddle("{\"restore\":{\"id\":7}}", 0)))
-                .isZero();
-        assertThat(out.toString().strip()).isEqualTo("no restore is running");
+        var id = beginRestore();
+        shell.tap().before(request -> {
+            if (request.line().startsWith("DELETE")) {
+                shell.http("DELETE", "/v1/cluster/restore/" + id, "");
+            }
+        });
+        assertThat(atServer("restore", "--abort")).isZero();
+        assertThat(shell.out.toString().strip()).isEqualTo("no restore is running");
     }
 
     @Test
@@ -445,13 +417,11 @@ class BackupCommandTest {
         assertThat(concord("restore", "--abort", "--force")).isEqualTo(2);
     }
 
-    /** Starts a node that reports this restore as running, and this number of cancelled restores after an abort. */
-    private String inTheMiddle(String progress, int aborted) throws IOException {
-        return node(exchange -> {
-            exchange.getResponseHeaders().set("Concord-Deleted", Integer.toString(aborted));
-            boolean asks = exchange.getRequestMethod().equals("GET");
-            FakeEndpoints.answer(exchange, asks ? 200 : 204, asks ? progress : "");
-        });
+    /** Begins a restore like a client that is lost afterwards, and returns its id. */
+    private String beginRestore() {
+        return shell.json("POST", "/v1/cluster/restore", "{\"revision\":9,\"clusterTimeMillis\":5000}")
+                .getJsonNumber("id")
+                .toString();
     }
 
     private List<String> names() throws IOException {
@@ -490,6 +460,7 @@ class BackupCommandTest {
         return out.toByteArray();
     }
 
+    /** Starts a node that sends these bytes as its backup, even if they are damaged. */
     private String serving(byte[] bytes) throws IOException {
         return node(exchange -> {
             exchange.sendResponseHeaders(200, 0);
@@ -497,20 +468,28 @@ class BackupCommandTest {
         });
     }
 
-    private String node(Handler handler) throws IOException {
-        return endpoints
-                .open(exchange -> {
-                    heard.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-                            + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-                    handler.answer(exchange);
-                })
-                .toString();
+    private String node(HttpHandler handler) {
+        return shell.endpoints.open(handler).toString();
+    }
+
+    /** Runs a command against the server. */
+    private int atServer(String... arguments) {
+        var all = new ArrayList<>(List.of(arguments));
+        all.addAll(shell.access());
+        return concord(all.toArray(String[]::new));
+    }
+
+    /** Returns each request with its body. */
+    private List<String> heard() {
+        return shell.tap().requests().stream()
+                .map(request -> request.line() + " " + request.body())
+                .toList();
     }
 
     private int concord(String... arguments) {
-        out.getBuffer().setLength(0);
-        err.getBuffer().setLength(0);
-        var terminal = Terminal.plain(out, err);
+        shell.out.getBuffer().setLength(0);
+        shell.err.getBuffer().setLength(0);
+        var terminal = Terminal.plain(shell.out, shell.err);
         return Concord.run(terminal, withCommand(arguments));
     }
 

@@ -2,143 +2,134 @@ package io.concord.cli.leases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.Concord;
+import io.concord.cli.Shell;
+import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Terminal;
-import io.concord.cli.remote.FakeEndpoints;
-import java.io.StringWriter;
+import io.concord.embedded.Fault;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import picocli.CommandLine;
 
 class LeaseCommandTest {
-    /** The time to live is so short that the next renewal is due at once. */
-    private static final String ALIVE = "{\"id\":7,\"ttl\":\"PT0.03S\"}";
+    @RegisterExtension
+    final Shell shell = new Shell();
 
-    private static final String GONE =
-            "{\"code\":\"lease-not-found\",\"effect\":\"refused\",\"detail\":\"there is no lease 7\"}";
-    private static final String NO_LEADER =
-            "{\"code\":\"cluster-not-ready\",\"effect\":\"unavailable\",\"detail\":\"there is no leader\"}";
-
-    private record Answer(int status, String body) {}
-
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-    private final FakeEndpoints endpoints = new FakeEndpoints();
-    private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
-
-    @AfterEach
-    void stop() {
-        endpoints.close();
+    private String grant(String ttl) {
+        return shell.json("POST", "/v1/leases?ttl=" + ttl, "")
+                .getJsonNumber("id")
+                .toString();
     }
 
-    private int lease(List<Answer> answers, String... arguments) {
-        Deque<Answer> left = new ArrayDeque<>(answers);
-        var server = endpoints.open(exchange -> {
-            heard.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-            var answer = left.size() > 1 ? left.remove() : left.getFirst();
-            FakeEndpoints.answer(exchange, answer.status(), answer.body());
+    /**
+     * Runs {@code keep-alive} until the lease is gone, and returns the pauses that it asked for.
+     *
+     * @param instead what happens in place of each pause; in the pause after the last one, the lease is revoked
+     */
+    private List<Duration> keepAlive(String id, Runnable... instead) {
+        var pauses = new ArrayList<Duration>();
+        var command = new KeepAliveCommand((time, interrupted) -> {
+            if (pauses.size() < instead.length) {
+                instead[pauses.size()].run();
+            } else {
+                shell.http("DELETE", "/v1/leases/" + id, "");
+            }
+            pauses.add(time);
         });
-        var words = new ArrayList<>(List.of("lease"));
-        words.addAll(List.of(arguments));
-        words.addAll(List.of("--endpoint", server.toString(), "--token", "t"));
-        var terminal = Terminal.plain(out, err);
-        return Concord.run(terminal, words.toArray(String[]::new));
+        command.prepare(Terminal.plain(shell.out, shell.err));
+        var words = new ArrayList<>(List.of(id, "--timeout", "1s"));
+        words.addAll(shell.access());
+
+        int code = new CommandLine(command)
+                .setExecutionExceptionHandler((failure, line, parsed) -> ((CommandFailure) failure).exitCode())
+                .execute(words.toArray(String[]::new));
+
+        assertThat(code).isEqualTo(7);
+        return pauses;
     }
 
     @Test
     void grant_prints_only_the_lease_id_on_standard_output() {
-        assertThat(lease(List.of(new Answer(201, "{\"id\":7,\"ttl\":\"PT30S\"}")), "grant", "30s"))
-                .isZero();
+        assertThat(shell.concord("lease grant 30s")).isZero();
 
-        assertThat(out).hasToString("7" + System.lineSeparator());
-        assertThat(err).hasToString("lease 7 has a time to live of PT30S" + System.lineSeparator());
-        assertThat(heard).containsExactly("POST /v1/leases?ttl=30s");
+        var id = shell.tap().last().answerJson().get("id");
+        assertThat(shell.out).hasToString(id + System.lineSeparator());
+        assertThat(shell.err).hasToString("lease " + id + " has a time to live of PT30S" + System.lineSeparator());
+        assertThat(shell.tap().lines()).containsExactly("POST /v1/leases?ttl=30s");
     }
 
     @Test
     void keep_alive_renews_until_the_lease_no_longer_exists() {
-        var answers = List.of(new Answer(200, ALIVE), new Answer(200, ALIVE), new Answer(404, GONE));
-
-        assertThat(lease(answers, "keep-alive", "7")).isEqualTo(7);
-
-        assertThat(out.toString().lines())
-                .containsExactly("lease 7 is renewed for PT0.03S", "lease 7 is renewed for PT0.03S");
-        assertThat(err.toString()).contains("there is no lease 7 (lease-not-found, 404)");
-        assertThat(heard).hasSize(3).containsOnly("POST /v1/leases/7/keep-alive");
-    }
-
-    @Test
-    void keep_alive_continues_when_there_is_a_leader_again() {
-        var answers = List.of(
-                new Answer(200, ALIVE), new Answer(503, NO_LEADER), new Answer(200, ALIVE), new Answer(404, GONE));
-
-        assertThat(lease(answers, "keep-alive", "7", "--timeout", "PT0.1S")).isEqualTo(7);
-
-        assertThat(out.toString().lines()).hasSize(2);
-        assertThat(err.toString()).contains("there is no leader").contains("; trying again");
-    }
-
-    @Test
-    void keep_alive_retries_soon_after_a_failure() {
-        var unavailable = new Answer(503, NO_LEADER);
-        var left = new ArrayDeque<>(List.of(
-                new Answer(200, "{\"id\":7,\"ttl\":\"PT30S\"}"),
-                unavailable,
-                new Answer(200, "{\"id\":7,\"ttl\":\"PT0.3S\"}"),
-                unavailable,
-                new Answer(404, GONE)));
-        var node = endpoints.open(exchange -> {
-            var answer = left.remove();
-            FakeEndpoints.answer(exchange, answer.status(), answer.body());
+        var id = grant("3s");
+        shell.tap().before(request -> {
+            if (shell.tap().requests().size() == 3) {
+                shell.store().advance(Duration.ofMinutes(1));
+            }
         });
-        var pauses = new ArrayList<Duration>();
-        var command = new KeepAliveCommand((time, interrupted) -> pauses.add(time));
-        command.prepare(Terminal.plain(out, err));
 
-        new CommandLine(command)
-                .setExecutionExceptionHandler((failure, line, parsed) -> 7)
-                .execute("7", "--endpoint", node.toString(), "--token", "t", "--timeout", "PT0.1S");
+        assertThat(shell.concord("lease keep-alive " + id)).isEqualTo(7);
 
-        assertThat(pauses)
-                .containsExactly(
-                        Duration.ofSeconds(10), Duration.ofMillis(500), Duration.ofMillis(100), Duration.ofMillis(100));
+        assertThat(shell.out.toString().lines()).hasSize(2).containsOnly("lease " + id + " is renewed for PT3S");
+        assertThat(shell.err.toString()).contains("lease " + id, "(lease-not-found, 404)");
+        assertThat(shell.tap().lines()).hasSize(3).containsOnly("POST /v1/leases/" + id + "/keep-alive");
+    }
+
+    @Test
+    void keep_alive_retries_soon_after_a_failure_and_continues_when_there_is_a_leader_again() {
+        var faults = new ArrayList<Fault>();
+
+        var pauses = keepAlive(
+                grant("30s"), () -> faults.add(shell.store().makeUnavailable()), () -> faults.forEach(Fault::close));
+
+        assertThat(pauses).containsExactly(Duration.ofSeconds(10), Duration.ofMillis(500), Duration.ofSeconds(10));
+        assertThat(shell.out.toString().lines()).hasSize(2);
+        assertThat(shell.err.toString()).contains("(cluster-not-ready, 503)").contains("; trying again");
+    }
+
+    @Test
+    void keep_alive_retries_a_short_lease_as_often_as_it_renews_it() {
+        var faults = new ArrayList<Fault>();
+
+        var pauses = keepAlive(
+                grant("1470ms"), () -> faults.add(shell.store().makeUnavailable()), () -> faults.forEach(Fault::close));
+
+        assertThat(pauses).startsWith(Duration.ofMillis(490), Duration.ofMillis(490));
     }
 
     @Test
     void keep_alive_with_once_renews_one_time() {
-        assertThat(lease(List.of(new Answer(200, ALIVE)), "keep-alive", "7", "--once"))
+        assertThat(shell.concord("lease keep-alive " + grant("30s") + " --once"))
                 .isZero();
 
-        assertThat(heard).hasSize(1);
+        assertThat(shell.tap().requests()).hasSize(1);
     }
 
     @Test
     void a_lease_is_shown_and_revoked_with_its_entries() {
-        var lease = "{\"id\":7,\"ttl\":\"PT30S\",\"expires\":\"E\",\"owner\":\"alice\"";
-        var one = lease + ",\"entries\":[{\"namespace\":\"default\",\"key\":\"locks/nightly\"}]}";
+        var id = grant("30s");
+        shell.given("put locks/nightly alice --lease " + id);
 
-        assertThat(lease(List.of(new Answer(200, "{\"revision\":5,\"leases\":[" + lease + "}]}")), "list"))
-                .isZero();
-        assertThat(lease(List.of(new Answer(200, one)), "get", "7")).isZero();
-        assertThat(lease(List.of(new Answer(200, "{\"revision\":6,\"deleted\":1}")), "revoke", "7"))
-                .isZero();
+        assertThat(shell.concord("lease list")).isZero();
+        assertThat(shell.concord("lease get " + id)).isZero();
+        var expires = shell.tap().last().answerJson().getString("expires");
+        assertThat(shell.concord("lease revoke " + id)).isZero();
 
-        assertThat(out.toString().lines())
+        var listed = JsonValues.objects(shell.tap().requests().get(0).answerJson(), "leases")
+                .get(0);
+        assertThat(shell.rows())
                 .containsExactly(
-                        "LEASE  TTL    EXPIRES  OWNER",
-                        "7      PT30S  E        alice",
-                        "LEASE  TTL    EXPIRES  OWNER",
-                        "7      PT30S  E        alice",
+                        "LEASE|TTL|EXPIRES|OWNER",
+                        id + "|PT30S|" + listed.getString("expires") + "|embedded",
+                        "LEASE|TTL|EXPIRES|OWNER",
+                        id + "|PT30S|" + expires + "|embedded",
                         "",
-                        "NAMESPACE  KEY",
-                        "default    locks/nightly",
-                        "lease 7 is revoked; this deleted 1 entries");
-        assertThat(heard).containsExactly("GET /v1/leases", "GET /v1/leases/7", "DELETE /v1/leases/7");
+                        "NAMESPACE|KEY",
+                        "default|locks/nightly",
+                        "lease " + id + " is revoked; this deleted 1 entries");
+        assertThat(shell.tap().lines())
+                .containsExactly("GET /v1/leases", "GET /v1/leases/" + id, "DELETE /v1/leases/" + id);
     }
 }

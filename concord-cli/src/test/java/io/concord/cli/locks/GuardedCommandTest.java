@@ -1,197 +1,203 @@
 package io.concord.cli.locks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpExchange;
-import io.concord.cli.Concord;
-import io.concord.cli.console.Terminal;
-import io.concord.cli.remote.FakeEndpoints;
+import io.concord.cli.Shell;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code concord lock} and {@code concord elect}, with a fake cluster that grants lease 7. */
+/** {@code concord lock} and {@code concord elect}. */
 class GuardedCommandTest {
-    private static final String HELD = "{\"token\":17,\"fence\":\"nightly;17\",\"lease\":7}";
     private static final String LOST =
             "{\"code\":\"lock-lost\",\"effect\":\"refused\",\"detail\":\"the token 17 is not valid any more\"}";
-    private static final String TAKEN =
-            "{\"code\":\"lock-held\",\"effect\":\"refused\",\"detail\":\"'bob' holds the lock 'nightly'\"}";
-    private static final String GONE =
-            "{\"code\":\"lease-not-found\",\"effect\":\"refused\",\"detail\":\"there is no lease 7\"}";
     private static final String SLOW =
             "{\"code\":\"timeout\",\"effect\":\"indeterminate\",\"detail\":\"this node is stopping\"}";
 
-    private record Answer(int status, String body) {}
+    @TempDir
+    Path directory;
 
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-    private final FakeEndpoints endpoints = new FakeEndpoints();
-    private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
-    private final List<String> requestIds = Collections.synchronizedList(new ArrayList<>());
-    private Answer renewal = new Answer(200, "{\"id\":7,\"ttl\":\"PT30S\"}");
+    @RegisterExtension
+    final Shell shell = new Shell();
 
-    /** The lease's entries as JSON. */
-    private String entries = "[{\"namespace\":\"default\",\"key\":\"locks/nightly/1\"}]";
-
-    @AfterEach
-    void stop() {
-        endpoints.close();
+    private int lock(String script) {
+        return shell.run("lock", "nightly", "--wait", "0s", "--", "sh", "-c", script);
     }
 
-    /** @param locks the answers to requests for the lock; the last one is repeated */
-    private int concord(List<Answer> locks, String... arguments) {
-        var left = new ArrayList<>(locks);
-        var server = endpoints.open(exchange -> {
-            var request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
-            if (request.contains("keep-alive")) {
-                answer(exchange, renewal);
-                return;
-            }
-            if (request.startsWith("GET /v1/leases/7")) {
-                answer(exchange, new Answer(200, "{\"id\":7,\"entries\":" + entries + "}"));
-                return;
-            }
-            heard.add(request);
-            if (request.startsWith("POST /v1/leases")) {
-                answer(exchange, new Answer(201, "{\"id\":7,\"ttl\":\"PT30S\"}"));
-            } else if (request.startsWith("DELETE")) {
-                answer(exchange, new Answer(200, "{\"revision\":9,\"deleted\":1}"));
-            } else {
-                requestIds.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
-                answer(exchange, left.size() > 1 ? left.remove(0) : left.get(0));
+    /** Runs a script under the lock, and causes the loss before the first renewal after the script has created {@code $0}. */
+    private int losing(Runnable loss, String script) {
+        var started = directory.resolve("started");
+        var lost = new AtomicBoolean();
+        shell.tap().before(request -> {
+            if (request.line().endsWith("/keep-alive") && Files.exists(started) && !lost.getAndSet(true)) {
+                loss.run();
             }
         });
-        var words = new ArrayList<>(List.of(arguments));
-        words.addAll(1, List.of("--endpoint", server.toString(), "--token", "t", "--timeout", "20s"));
-        return Concord.run(Terminal.plain(out, err), words.toArray(String[]::new));
+        return shell.run("lock", "nightly", "--ttl", "3s", "--", "sh", "-c", script, started.toString());
     }
 
-    private static void answer(HttpExchange exchange, Answer answer) throws IOException {
-        FakeEndpoints.answer(exchange, answer.status(), answer.body());
+    private void expire() {
+        shell.store().advance(Duration.ofMinutes(1));
     }
 
-    private int lock(List<Answer> locks, String script) {
-        return concord(locks, "lock", "nightly", "--wait", "0s", "--", "sh", "-c", script);
+    /** Returns the ids of the leases that the commands were granted. */
+    private List<String> leases() {
+        return shell.tap().requests("POST /v1/leases?").stream()
+                .map(request -> request.answerJson().getJsonNumber("id").toString())
+                .toList();
+    }
+
+    private String lease() {
+        return leases().get(leases().size() - 1);
+    }
+
+    private List<String> requestIds(String beginning) {
+        return shell.tap().requests(beginning).stream()
+                .map(request -> request.header("Idempotency-Key"))
+                .toList();
+    }
+
+    private void bobTakes(String path) {
+        shell.json("POST", path + "?ttl=1h", "", "Authorization", "Bearer " + shell.token("bob", "concord-writer"));
     }
 
     @Test
     void the_exit_code_is_that_of_the_command_and_the_lease_is_revoked_afterwards() {
-        assertThat(lock(List.of(new Answer(200, HELD)), "exit 9")).isEqualTo(9);
+        assertThat(lock("exit 9")).isEqualTo(9);
 
-        assertThat(heard)
+        assertThat(shell.tap().lines())
                 .containsExactly(
-                        "POST /v1/leases?ttl=PT30S", "POST /v1/locks/nightly?lease=7&wait=PT0S", "DELETE /v1/leases/7");
-        assertThat(err.toString()).isEmpty();
+                        "POST /v1/leases?ttl=PT30S",
+                        "POST /v1/locks/nightly?lease=" + lease() + "&wait=PT0S",
+                        "DELETE /v1/leases/" + lease());
+        assertThat(shell.err.toString()).isEmpty();
+        assertThat(lock("exit 0")).as("the lock is free again").isZero();
     }
 
     @Test
-    void the_command_finds_the_fence_in_its_environment() {
-        assertThat(lock(List.of(new Answer(200, HELD)), "test \"$CONCORD_FENCE\" = 'nightly;17'"))
-                .isZero();
+    void the_command_finds_the_fence_in_its_environment() throws IOException {
+        var file = directory.resolve("fence");
+
+        assertThat(lock("printf %s \"$CONCORD_FENCE\" > " + file)).isZero();
+
+        assertThat(Files.readString(file))
+                .isEqualTo(shell.tap()
+                        .requests("POST /v1/locks")
+                        .get(0)
+                        .answerJson()
+                        .getString("fence"));
     }
 
     @Test
     void the_command_does_not_run_without_the_lock() {
-        assertThat(lock(List.of(new Answer(409, TAKEN)), "exit 0")).isEqualTo(4);
+        bobTakes("/v1/locks/nightly");
 
-        assertThat(err.toString()).contains("'bob' holds the lock 'nightly' (lock-held, 409)");
-        assertThat(heard).last().isEqualTo("DELETE /v1/leases/7");
+        assertThat(lock("touch " + directory.resolve("ran"))).isEqualTo(4);
+
+        assertThat(directory).isEmptyDirectory();
+        assertThat(shell.err.toString()).contains("'bob' holds the lock 'nightly'", "(lock-held, 409)");
+        assertThat(shell.tap().last().line()).isEqualTo("DELETE /v1/leases/" + lease());
     }
 
     @Test
     void a_command_fails_if_its_request_has_left_the_queue_at_another_node() {
-        assertThat(lock(List.of(new Answer(412, LOST)), "exit 0")).isEqualTo(4);
+        shell.tap().before(request -> {
+            if (request.line().startsWith("POST /v1/locks")) {
+                request.fail(412, LOST);
+            }
+        });
 
-        assertThat(err.toString()).contains("'nightly' was not free within ");
+        assertThat(lock("exit 0")).isEqualTo(4);
+
+        assertThat(shell.err.toString()).contains("'nightly' was not free within ");
     }
 
     @Test
     void a_request_for_the_lock_is_repeated_with_the_same_id() {
-        var answers = List.of(new Answer(504, SLOW), new Answer(504, SLOW), new Answer(200, HELD));
+        shell.tap().before(request -> {
+            if (request.line().startsWith("POST /v1/locks")
+                    && requestIds("POST /v1/locks").size() < 3) {
+                request.fail(504, SLOW);
+            }
+        });
 
-        assertThat(concord(answers, "lock", "nightly", "--", "true")).isZero();
+        assertThat(shell.concord("lock nightly -- true")).isZero();
 
-        assertThat(requestIds).hasSize(3).containsOnly(requestIds.get(0));
+        var ids = requestIds("POST /v1/locks");
+        assertThat(ids).hasSize(3).containsOnly(ids.get(0));
     }
 
     /** For example a standby that was cut off for longer than its time to live. */
     @Test
     void a_caller_that_has_lost_its_place_in_the_queue_joins_it_again() {
-        var answers = List.of(new Answer(412, LOST), new Answer(404, GONE), new Answer(200, HELD));
+        bobTakes("/v1/elections/nightly");
+        // The first lease ends in the queue, the second one before it gets there.
+        shell.tap().before(request -> {
+            if (request.line().startsWith("POST /v1/elections") && leases().size() == 2) {
+                shell.http("DELETE", "/v1/leases/" + lease(), "");
+                shell.store().revokeLeadership("nightly");
+            }
+        });
 
-        assertThat(concord(answers, "elect", "nightly", "--", "sh", "-c", "exit 9"))
-                .isEqualTo(9);
+        var code = CompletableFuture.supplyAsync(() -> shell.run("elect", "nightly", "--", "sh", "-c", "exit 9"));
+        await().ignoreExceptions()
+                .until(() -> shell.read("/v1/leases/" + lease()).contains("nightly"));
+        shell.http("DELETE", "/v1/leases/" + lease(), "");
 
-        assertThat(requestIds).hasSize(3).doesNotHaveDuplicates();
-        assertThat(heard).filteredOn("DELETE /v1/leases/7"::equals).hasSize(3);
-        assertThat(err.toString()).contains("the place in the queue of 'nightly' was lost; asking again");
+        assertThat(code).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(9);
+        assertThat(requestIds("POST /v1/elections")).hasSize(3).doesNotHaveDuplicates();
+        assertThat(shell.tap().requests("DELETE /v1/leases/")).hasSize(3);
+        assertThat(shell.err.toString()).contains("the place in the queue of 'nightly' was lost; asking again");
     }
 
     @Test
     void a_command_is_ended_when_the_lease_is_gone() {
-        renewal = new Answer(404, GONE);
-
-        int code = concord(List.of(new Answer(200, HELD)), "lock", "nightly", "--ttl", "300ms", "--", "sleep", "300");
+        int code = losing(this::expire, "touch $0; exec sleep 300");
 
         assertThat(code).isEqualTo(6);
-        assertThat(err.toString())
-                .contains("there is no lease 7 (lease-not-found, 404)")
+        assertThat(shell.err.toString())
+                .contains("lease " + lease(), "(lease-not-found, 404)")
                 .contains("the lock was lost, and the command was ended before it was done");
     }
 
     @Test
     void a_command_is_ended_when_the_lock_was_released_though_the_lease_is_alive() {
-        entries = "[]";
-
-        int code = concord(List.of(new Answer(200, HELD)), "lock", "nightly", "--ttl", "300ms", "--", "sleep", "300");
+        int code = losing(() -> shell.store().revokeLock("nightly"), "touch $0; exec sleep 300");
 
         assertThat(code).isEqualTo(6);
-        assertThat(err.toString()).contains("another caller has released the lock");
+        assertThat(shell.err.toString()).contains("another caller has released the lock");
     }
 
     /** Without renewals, the command would be ended after two thirds of the time to live. */
     @Test
     void a_command_goes_on_while_the_lock_is_renewed() {
-        int code = concord(List.of(new Answer(200, HELD)), "lock", "nightly", "--ttl", "6s", "--", "sleep", "5");
+        int code = shell.concord("lock nightly --ttl 6s -- sleep 5");
 
         assertThat(code).isZero();
     }
 
     @Test
     void a_command_that_ignores_the_signal_is_killed() {
-        renewal = new Answer(404, GONE);
-
-        int code = concord(
-                List.of(new Answer(200, HELD)),
-                "lock",
-                "nightly",
-                "--ttl",
-                "300ms",
-                "--",
-                "sh",
-                "-c",
-                "trap '' TERM; while :; do sleep 1; done");
+        int code = losing(this::expire, "trap '' TERM; touch $0; while :; do sleep 1; done");
 
         assertThat(code).isEqualTo(6);
     }
 
     /** The shell ends at once, and the process that it has started does not. */
     @Test
-    void all_that_a_command_has_started_has_ended_when_the_lock_is_given_up(@TempDir Path directory)
-            throws IOException {
-        renewal = new Answer(404, GONE);
-        var child = directory.resolve("child");
-        var script = "sh -c 'trap \"\" TERM; echo $$ > " + child + "; while :; do sleep 0.1; done'; echo";
+    void all_that_a_command_has_started_has_ended_when_the_lock_is_given_up() throws IOException {
+        var child = directory.resolve("started");
 
-        int code = concord(List.of(new Answer(200, HELD)), "lock", "nightly", "--ttl", "3s", "--", "sh", "-c", script);
+        int code = losing(
+                this::expire, "sh -c 'trap \"\" TERM; echo $$ > " + child + "; while :; do sleep 0.1; done'; echo");
 
         assertThat(code).isEqualTo(6);
         assertThat(ProcessHandle.of(Long.parseLong(Files.readString(child).strip())))
@@ -200,27 +206,23 @@ class GuardedCommandTest {
 
     @Test
     void a_command_that_cannot_be_started_is_an_error_on_this_machine() {
-        assertThat(concord(List.of(new Answer(200, HELD)), "lock", "nightly", "--", "/no/such/command"))
-                .isEqualTo(1);
+        assertThat(shell.concord("lock nightly -- /no/such/command")).isEqualTo(1);
 
-        assertThat(heard).last().isEqualTo("DELETE /v1/leases/7");
+        assertThat(shell.tap().last().line()).isEqualTo("DELETE /v1/leases/" + lease());
     }
 
     @Test
     void options_choose_the_kind_of_lock() {
-        var held = List.of(new Answer(200, HELD));
+        assertThat(shell.concord("lock a --wait 0s --shared -- true")).isZero();
+        assertThat(shell.concord("lock a --wait 0s --permits 3 -- true")).isZero();
+        assertThat(shell.concord("elect a --wait 0s --value me -- true")).isZero();
 
-        concord(held, "lock", "a", "--wait", "0s", "--shared", "--", "true");
-        concord(held, "lock", "a", "--wait", "0s", "--permits", "3", "--", "true");
-        concord(held, "elect", "a", "--wait", "0s", "--value", "me", "--", "true");
-
-        assertThat(heard)
+        assertThat(shell.tap().lines())
                 .contains(
-                        "POST /v1/locks/a?shared=true&lease=7&wait=PT0S",
-                        "POST /v1/semaphores/a?permits=3&lease=7&wait=PT0S",
-                        "POST /v1/elections/a?lease=7&wait=PT0S");
-        assertThat(concord(held, "lock", "a", "--shared", "--permits", "3", "--", "true"))
-                .isEqualTo(2);
-        assertThat(concord(held, "lock", "a")).isEqualTo(2);
+                        "POST /v1/locks/a?shared=true&lease=" + leases().get(0) + "&wait=PT0S",
+                        "POST /v1/semaphores/a?permits=3&lease=" + leases().get(1) + "&wait=PT0S",
+                        "POST /v1/elections/a?lease=" + leases().get(2) + "&wait=PT0S");
+        assertThat(shell.concord("lock a --shared --permits 3 -- true")).isEqualTo(2);
+        assertThat(shell.concord("lock a")).isEqualTo(2);
     }
 }

@@ -5,16 +5,21 @@ import static io.concord.cli.members.ScriptedNodes.TIMEOUT;
 import static io.concord.cli.members.ScriptedNodes.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cli.Shell;
 import io.concord.cli.members.ScriptedNodes.Answer;
 import io.concord.cli.remote.FakeEndpoints;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class SnapshotCommandTest {
     private final ScriptedNodes nodes = new ScriptedNodes();
     private final String nobody = FakeEndpoints.nobody().toString();
     private final String good = node(new Answer(200, "{\"index\":12}"));
+
+    @RegisterExtension
+    final Shell shell = new Shell();
 
     private String node(Answer answer) {
         return nodes.node("n1", List.of(status("n1", "n1")), List.of(answer));
@@ -35,9 +40,14 @@ class SnapshotCommandTest {
 
     @Test
     void json_output_names_the_node() {
-        assertThat(nodes.concord("snapshot --output json", good)).isZero();
+        assertThat(shell.concord("snapshot --output json"))
+                .as(shell.err.toString())
+                .isZero();
 
-        assertThat(nodes.out).hasToString("{\"index\":12,\"endpoint\":\"" + good + "\"}" + System.lineSeparator());
+        var index = shell.tap().last().answerJson().getInt("index");
+        assertThat(shell.out)
+                .hasToString("{\"index\":" + index + ",\"endpoint\":\""
+                        + shell.tap().endpoint() + "\"}" + System.lineSeparator());
     }
 
     @Test

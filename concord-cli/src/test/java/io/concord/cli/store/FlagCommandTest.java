@@ -2,54 +2,43 @@ package io.concord.cli.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.remote.FakeEndpoints;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
+import io.concord.cli.Shell;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class FlagCommandTest {
     private static final String SWITCH = "{\"state\":\"ENABLED\",\"variants\":{\"on\":true,\"off\":false},";
     private static final String THEME =
             "{\"variants\":{\"light\":1,\"dark\":2,\"blue\":3},\"defaultVariant\":\"light\"";
 
-    private static final String MISSING = "{\"code\":\"not-found\",\"detail\":\"there is no such entry\"}";
+    @RegisterExtension
+    final Shell shell = new Shell();
 
-    private final StoreShell shell = new StoreShell();
-    private final List<String> writes = Collections.synchronizedList(new ArrayList<>());
-
-    @AfterEach
-    void stop() {
-        shell.close();
+    /** @param stored the flag {@code a}; empty if there is none */
+    private int set(String stored, String arguments) {
+        if (!stored.isEmpty()) {
+            assertThat(shell.http("PUT", "/v1/kv/flags/a", stored).statusCode()).isIn(201, 204);
+        }
+        return shell.concord("flag set " + arguments);
     }
 
-    /** @param stored the flag; empty if there is none */
-    private int set(String stored, String arguments) {
-        var node = shell.endpoints.open(exchange -> {
-            exchange.getResponseHeaders().set("ETag", "\"5\"");
-            exchange.getResponseHeaders().set("Concord-Revision", "6");
-            if (exchange.getRequestMethod().equals("GET")) {
-                FakeEndpoints.answer(exchange, stored.isEmpty() ? 404 : 200, stored.isEmpty() ? MISSING : stored);
-                return;
-            }
-            var headers = exchange.getRequestHeaders();
-            writes.add(exchange.getRequestURI() + " " + headers.getFirst("If-Match") + " "
-                    + headers.getFirst("If-None-Match") + " "
-                    + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-            FakeEndpoints.answer(exchange, 200, "");
-        });
-        return shell.concord("flag set " + arguments, node);
+    /** Returns the target, the conditions and the body of each write. */
+    private List<String> writes() {
+        return shell.tap().requests("PUT").stream()
+                .map(put ->
+                        String.join(" ", put.line(), put.header("If-Match"), put.header("If-None-Match"), put.body()))
+                .toList();
     }
 
     @Test
     void a_new_flag_is_a_switch() {
         assertThat(set("", "dashboard on")).as(shell.err.toString()).isZero();
 
-        assertThat(writes)
-                .containsExactly("/v1/kv?key=flags%2Fdashboard null * " + SWITCH + "\"defaultVariant\":\"on\"}");
-        assertThat(shell.out.toString().lines()).containsExactly("revision 6");
+        assertThat(writes())
+                .containsExactly("PUT /v1/kv?key=flags%2Fdashboard null * " + SWITCH + "\"defaultVariant\":\"on\"}");
+        assertThat(shell.out.toString().lines()).containsExactly("revision 1");
+        assertThat(shell.read("/v1/kv/flags/dashboard")).isEqualTo(SWITCH + "\"defaultVariant\":\"on\"}");
     }
 
     @Test
@@ -60,10 +49,12 @@ class FlagCommandTest {
         assertThat(set(SWITCH + "\"defaultVariant\":\"on\"}", "a on --percent 10"))
                 .isZero();
 
-        assertThat(writes)
-                .hasSize(2)
-                .containsOnly("/v1/kv?key=flags%2Fa \"5\" null " + SWITCH + "\"defaultVariant\":\"off\","
-                        + "\"targeting\":{\"fractional\":[[\"on\",10],[\"off\",90]]}}");
+        var shared = SWITCH + "\"defaultVariant\":\"off\",\"targeting\":{\"fractional\":[[\"on\",10],[\"off\",90]]}}";
+        assertThat(writes())
+                .containsExactly(
+                        "PUT /v1/kv?key=flags%2Fa \"1\" null " + shared,
+                        "PUT /v1/kv?key=flags%2Fa \"3\" null " + shared);
+        assertThat(shell.read("/v1/kv/flags/a")).isEqualTo(shared);
     }
 
     @Test
@@ -73,8 +64,8 @@ class FlagCommandTest {
         assertThat(set(some, "a dark --percent 50")).isZero();
         assertThat(set(some, "a dark")).isZero();
 
-        assertThat(writes.get(0)).endsWith("[[\"dark\",50],[\"light\",50]]}}");
-        assertThat(writes.get(1)).endsWith("\"defaultVariant\":\"dark\"}");
+        assertThat(writes().get(0)).endsWith("[[\"dark\",50],[\"light\",50]]}}");
+        assertThat(writes().get(1)).endsWith("\"defaultVariant\":\"dark\"}");
     }
 
     @Test
@@ -83,9 +74,9 @@ class FlagCommandTest {
 
         assertThat(set(ruled, "a blue")).isEqualTo(4);
         assertThat(shell.err.toString()).contains("flag 'a' has rules of its own", "--force");
-        assertThat(writes).isEmpty();
+        assertThat(writes()).isEmpty();
         assertThat(set(ruled, "a blue --force")).isZero();
-        assertThat(writes.get(0)).endsWith("\"defaultVariant\":\"blue\"}");
+        assertThat(writes().get(0)).endsWith("\"defaultVariant\":\"blue\"}");
     }
 
     @Test
@@ -93,7 +84,7 @@ class FlagCommandTest {
         var three = THEME + ",\"targeting\":{\"fractional\":[[\"dark\",10],[\"blue\",20],[\"light\",70]]}}";
 
         assertThat(set(three, "a dark --percent 50")).isEqualTo(4);
-        assertThat(writes).isEmpty();
+        assertThat(writes()).isEmpty();
     }
 
     @Test
@@ -107,7 +98,7 @@ class FlagCommandTest {
         assertThat(shell.err.toString()).contains("has only the variant 'on'");
         assertThat(set("7", "a on")).isEqualTo(1);
 
-        assertThat(writes).isEmpty();
+        assertThat(writes()).isEmpty();
     }
 
     @Test
@@ -117,7 +108,7 @@ class FlagCommandTest {
         assertThat(set("", "dashbord dark")).isEqualTo(7);
         assertThat(shell.err.toString()).contains("there is no flag 'dashbord'");
 
-        assertThat(writes).isEmpty();
+        assertThat(writes()).isEmpty();
     }
 
     @Test
@@ -126,7 +117,7 @@ class FlagCommandTest {
 
         assertThat(set(disabled + "\"defaultVariant\":\"off\"}", "a on")).isZero();
 
-        assertThat(writes.get(0)).endsWith(disabled + "\"defaultVariant\":\"on\"}");
+        assertThat(writes().get(0)).endsWith(disabled + "\"defaultVariant\":\"on\"}");
         assertThat(shell.err.toString()).contains("flag 'a' is disabled", "ENABLED");
     }
 }

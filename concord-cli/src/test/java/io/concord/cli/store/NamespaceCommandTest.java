@@ -2,53 +2,37 @@ package io.concord.cli.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.Concord;
-import io.concord.cli.console.Terminal;
-import io.concord.cli.remote.FakeEndpoints;
+import io.concord.cli.Shell;
+import io.concord.cli.Tap;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class NamespaceCommandTest {
-    private final StringWriter out = new StringWriter();
-    private final List<String> asked = new ArrayList<>();
-    private final List<String> bodies = new ArrayList<>();
+    @RegisterExtension
+    final Shell shell = new Shell();
 
-    private void namespace(int status, String body, String... arguments) {
-        try (var endpoints = new FakeEndpoints()) {
-            var server = endpoints.open(exchange -> {
-                asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
-                bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-                FakeEndpoints.answer(exchange, status, body);
-            });
-            var words = new ArrayList<>(List.of("namespace"));
-            words.addAll(List.of(arguments));
-            words.addAll(List.of("--endpoint", server.toString(), "--token", "t"));
-            var printer = new PrintWriter(out, true);
-            var terminal = Terminal.plain(printer, printer);
-            assertThat(Concord.run(terminal, words.toArray(String[]::new)))
-                    .as(out.toString())
-                    .isZero();
-        }
+    private void namespace(String arguments) {
+        assertThat(shell.concord("namespace " + arguments))
+                .as(shell.err.toString())
+                .isZero();
     }
 
     @Test
     void the_result_is_printed_in_words() {
-        namespace(201, "{\"namespace\":\"shop\"}", "create", "shop");
-        namespace(200, "{\"namespace\":\"shop\"}", "create", "shop");
-        namespace(200, "{\"namespace\":\"shop\"}", "create", "shop", "--default-ttl", "12h");
-        namespace(200, "{\"revision\":6,\"deleted\":2}", "clear", "shop");
-        namespace(200, "{\"revision\":7,\"existed\":true,\"deleted\":0}", "delete", "shop");
-        namespace(200, "{\"revision\":7,\"existed\":false,\"deleted\":0}", "delete", "shop");
+        namespace("create shop");
+        namespace("create shop");
+        namespace("create shop --default-ttl 12h");
+        shell.given("put -n shop a 1", "put -n shop b 2");
+        namespace("clear shop");
+        namespace("delete shop");
+        namespace("delete shop");
 
-        assertThat(out.toString().lines())
+        assertThat(shell.out.toString().lines())
                 .containsExactly(
                         "namespace 'shop' was created",
                         "namespace 'shop' already exists",
@@ -56,7 +40,7 @@ class NamespaceCommandTest {
                         "namespace 'shop' is empty; it had 2 entries",
                         "namespace 'shop' is deleted, with 0 entries",
                         "namespace 'shop' did not exist");
-        assertThat(asked)
+        assertThat(shell.tap().lines())
                 .startsWith(
                         "PUT /v1/namespaces/shop",
                         "PUT /v1/namespaces/shop",
@@ -69,20 +53,23 @@ class NamespaceCommandTest {
         var listed = "{\"namespace\":\"shop\",\"entries\":2,\"bytes\":9,\"maxEntries\":5}\r\n";
         var file = Files.writeString(directory.resolve("shop.json"), listed, StandardCharsets.UTF_16);
 
-        namespace(200, "{\"namespace\":\"shop\"}", "create", "shop", "--file", file.toString());
+        namespace("create shop --file " + file);
 
-        assertThat(bodies).containsExactly(listed);
+        assertThat(shell.tap().requests()).extracting(Tap.Request::body).containsExactly(listed);
+        assertThat(shell.read("/v1/namespaces")).contains("\"maxEntries\":5");
     }
 
     @Test
     void a_name_that_does_not_fit_into_a_path_is_sent_in_the_query() {
-        namespace(201, "{}", "create", "Shop##NaturalId");
-        namespace(200, "{\"revision\":6,\"deleted\":2}", "clear", "a/b");
-        namespace(200, "{\"revision\":7,\"existed\":true,\"deleted\":0}", "delete", "..");
-        // Of a variable that is not set. The cluster refuses it.
-        namespace(200, "{\"revision\":7,\"existed\":true,\"deleted\":0}", "delete", "");
+        shell.given("namespace create a/b", "namespace create ..");
 
-        assertThat(asked)
+        namespace("create Shop##NaturalId");
+        namespace("clear a/b");
+        namespace("delete ..");
+        // Of a variable that is not set.
+        assertThat(shell.run("namespace", "delete", "")).isEqualTo(4);
+
+        assertThat(shell.tap().lines())
                 .containsExactly(
                         "PUT /v1/namespaces?namespace=Shop%23%23NaturalId",
                         "DELETE /v1/kv?namespace=a%2Fb&prefix=",

@@ -2,27 +2,28 @@ package io.concord.cli.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cli.Shell;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.Terminal;
-import io.concord.cli.remote.FakeEndpoints;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import picocli.CommandLine;
 
 /** Results that cannot be received or written completely. */
 class OutputTest {
-    private final StoreShell shell = new StoreShell();
+    @RegisterExtension
+    final Shell shell = new Shell();
 
-    @AfterEach
-    void stop() {
-        shell.close();
+    /** Returns the endpoint of a server that has this value. */
+    private URI holding(String value) {
+        shell.given("put k " + value);
+        return URI.create(shell.store().endpoint());
     }
 
     private int get(OutputStream bytes, URI node) {
@@ -35,14 +36,21 @@ class OutputTest {
                     terminal.warn(String.valueOf(failure.getMessage()));
                     return ((CommandFailure) failure).exitCode();
                 })
-                .execute("k", "--endpoint", node.toString(), "--token", "t", "--timeout", "1s");
+                .execute(
+                        "k",
+                        "--endpoint",
+                        node.toString(),
+                        "--token",
+                        shell.store().token(),
+                        "--timeout",
+                        "1s");
     }
 
     @Test
     void a_value_is_written_byte_for_byte() {
         var bytes = new ByteArrayOutputStream();
 
-        assertThat(get(bytes, shell.endpoints.answering(200, "alice\n"))).isZero();
+        assertThat(get(bytes, holding("alice\n"))).isZero();
 
         assertThat(bytes.toString(StandardCharsets.UTF_8)).isEqualTo("alice\n");
     }
@@ -56,7 +64,7 @@ class OutputTest {
             }
         };
 
-        assertThat(get(full, shell.endpoints.answering(200, "alice"))).isEqualTo(1);
+        assertThat(get(full, holding("alice"))).isEqualTo(1);
 
         assertThat(shell.err.toString()).contains("the value cannot be written: No space left on device");
     }
@@ -78,12 +86,9 @@ class OutputTest {
 
     @Test
     void a_list_ends_when_its_output_is_closed() {
-        var node = shell.endpoints.open(exchange -> {
-            exchange.getResponseHeaders().add("Concord-Count", "3");
-            FakeEndpoints.answer(exchange, 200, "{\"key\":\"a\"}\n{\"key\":\"b\"}\n{\"key\":\"c\"}\n");
-        });
+        shell.given("put a 1", "put b 2", "put c 3");
 
-        assertThat(shell.concordUntil(1, "list --output json", node)).isEqualTo(1);
+        assertThat(shell.concordUntil(1, "list --output json")).isEqualTo(1);
 
         assertThat(shell.err.toString().lines())
                 .containsExactly("concord: the output could not be written completely: its reader has ended, or the"
@@ -93,27 +98,20 @@ class OutputTest {
     /** So that all data can be read from a node that has lost its majority. */
     @Test
     void the_option_stale_is_sent_with_every_kind_of_read() {
-        var asked = new ArrayList<String>();
-        var node = shell.endpoints.open(exchange -> {
-            asked.add(exchange.getRequestURI().getQuery());
-            exchange.getResponseHeaders().add("Concord-Count", "0");
-            FakeEndpoints.answer(exchange, 200, "{\"namespaces\":[]}");
-        });
+        shell.given("put k v");
 
         for (var command : List.of("get k", "list --values", "namespace list")) {
-            assertThat(shell.concord(command + " --stale --output json", node))
+            assertThat(shell.concord(command + " --stale --output json"))
                     .as(command)
                     .isZero();
         }
 
-        assertThat(asked).hasSize(3).allMatch(query -> query.contains("consistency=stale"));
+        assertThat(shell.tap().lines()).hasSize(3).allMatch(query -> query.contains("consistency=stale"));
     }
 
     @Test
     void a_command_fails_if_its_result_cannot_be_written() {
-        var node = shell.endpoints.answering(200, "{\"namespaces\":[]}");
-
-        assertThat(shell.concordUntil(0, "namespace list --output json", node)).isEqualTo(1);
+        assertThat(shell.concordUntil(0, "namespace list --output json")).isEqualTo(1);
 
         assertThat(shell.err.toString()).contains("the output could not be written completely");
     }

@@ -3,6 +3,7 @@ package io.concord.cli.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cli.Concord;
+import io.concord.cli.Shell;
 import io.concord.cli.console.Terminal;
 import io.concord.cli.remote.FakeEndpoints;
 import java.io.ByteArrayInputStream;
@@ -13,20 +14,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values that the commands store and show. */
 class ValuesTest {
-    private final StoreShell shell = new StoreShell();
-
-    @AfterEach
-    void stop() {
-        shell.close();
-    }
+    @RegisterExtension
+    final Shell shell = new Shell();
 
     @Test
     void text_is_stored_with_its_charset_and_other_bytes_without_one() {
@@ -49,40 +46,37 @@ class ValuesTest {
     /** With {@code curl -d true}, the content type is that of a form. */
     @Test
     void the_list_shows_text_as_text_whatever_its_content_type() {
-        var node = shell.endpoints.open(exchange -> {
-            exchange.getResponseHeaders().add("Concord-Count", "2");
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write("""
-                            {"key":"a","version":1,"revision":1,"encoding":"base64","value":"dHJ1ZQ=="}
-                            {"key":"b","version":1,"revision":2,"encoding":"base64","value":"/w=="}
-                            """.getBytes(StandardCharsets.UTF_8));
-            exchange.close();
-        });
+        shell.http("PUT", "/v1/kv/a", "true", "Content-Type", "application/x-www-form-urlencoded");
+        assertThat(put(new byte[] {(byte) 0xff}, shell.store().endpoint())).isZero();
 
-        assertThat(shell.concord("list --values", node))
-                .as(shell.err.toString())
-                .isZero();
+        assertThat(shell.concord("list --values")).as(shell.err.toString()).isZero();
 
         assertThat(shell.out.toString().lines()).anyMatch(line -> line.startsWith("a ") && line.endsWith(" true"));
-        assertThat(shell.out.toString().lines()).anyMatch(line -> line.startsWith("b ") && line.endsWith(" /w=="));
+        assertThat(shell.out.toString().lines()).anyMatch(line -> line.startsWith("k ") && line.endsWith(" /w=="));
     }
 
     @Test
     void listed_entries_are_put_back_by_a_transaction() throws IOException {
-        var entries = "{\"namespace\":\"shop\",\"key\":\"a\",\"revision\":7,\"value\":1}\n"
-                + "{\"namespace\":\"shop\",\"key\":\"b\",\"revision\":8,\"value\":\"x\"}\n";
+        shell.given("namespace create shop", "put -n shop a old", "put -n shop b older");
+        assertThat(shell.concord("list -n shop --values --output json")).isZero();
+        var entries = shell.out.toString().replace("\"old", "\"new");
 
         assertThat(transactionOf(entries))
-                .isEqualTo(
-                        "{\"then\":[{\"namespace\":\"shop\",\"key\":\"a\",\"revision\":7,\"value\":1,\"op\":\"put\"},"
-                                + "{\"namespace\":\"shop\",\"key\":\"b\",\"revision\":8,\"value\":\"x\",\"op\":\"put\"}]}");
+                .isEqualTo(entries.lines()
+                        .map(entry -> entry.replaceFirst("}$", ",\"op\":\"put\"}"))
+                        .collect(Collectors.joining(",", "{\"then\":[", "]}")));
+        assertThat(shell.read("/v1/namespaces/shop/kv/a")).isEqualTo("new");
+        assertThat(shell.read("/v1/namespaces/shop/kv/b")).isEqualTo("newer");
     }
 
     /** As editors and jq format it. */
     @Test
     void an_entry_with_several_lines_is_put_back_by_a_transaction() throws IOException {
-        assertThat(transactionOf("{\n  \"key\": \"a\",\n  \"revision\": 7,\n  \"value\": 1\n}\n"))
-                .isEqualTo("{\"then\":[{\"key\":\"a\",\"revision\":7,\"value\":1,\"op\":\"put\"}]}");
+        shell.given("put a 0");
+
+        assertThat(transactionOf("{\n  \"key\": \"a\",\n  \"revision\": 1,\n  \"value\": 1\n}\n"))
+                .isEqualTo("{\"then\":[{\"key\":\"a\",\"revision\":1,\"value\":1,\"op\":\"put\"}]}");
+        assertThat(shell.read("/v1/kv/a")).isEqualTo("1");
     }
 
     /** As proxies change the tag when they compress or rewrite an answer. */
@@ -103,7 +97,7 @@ class ValuesTest {
 
     @Test
     void endpoints_may_be_separated_by_blanks_and_must_not_contain_an_underscore() {
-        var node = shell.endpoints.answering(200, "{}");
+        var node = shell.store().endpoint();
 
         assertThat(put(new byte[] {'x'}, node + " , " + node))
                 .as(shell.err.toString())
@@ -116,31 +110,23 @@ class ValuesTest {
     /** Returns what the command sends if its file has this text. */
     private String transactionOf(String text) throws IOException {
         var file = Files.writeString(Files.createTempFile(Path.of("target"), "entries", ".json"), text);
-        var sent = new AtomicReference<String>();
-        var node = shell.endpoints.open(exchange -> {
-            sent.set(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-            FakeEndpoints.answer(exchange, 200, "{}");
-        });
-        assertThat(shell.concord("txn " + file, node)).as(shell.err.toString()).isZero();
-        return String.valueOf(sent.get());
+        assertThat(shell.concord("txn " + file)).as(shell.err.toString()).isZero();
+        return shell.tap().last().body();
     }
 
     private String storedType(byte[] value, String... options) {
-        var type = new AtomicReference<String>();
-        var node = shell.endpoints.open(exchange -> {
-            type.set(exchange.getRequestHeaders().getFirst("Content-Type"));
-            exchange.getRequestBody().readAllBytes();
-            exchange.sendResponseHeaders(201, -1);
-            exchange.close();
-        });
-        assertThat(put(value, node.toString(), options))
+        assertThat(put(value, shell.tap().endpoint().toString(), options))
                 .as(shell.err.toString())
                 .isZero();
-        return String.valueOf(type.get());
+        var sent = String.valueOf(shell.tap().last().header("Content-Type"));
+        assertThat(shell.concord("list --output json")).isZero();
+        assertThat(shell.tap().last().answerJson().getString("contentType")).isEqualToIgnoringWhitespace(sent);
+        return sent;
     }
 
     private int put(byte[] input, String endpoints, String... options) {
-        var arguments = new ArrayList<>(List.of("put", "k", "--endpoint", endpoints, "--token", "t"));
+        var arguments = new ArrayList<>(List.of(
+                "put", "k", "--endpoint", endpoints, "--token", shell.store().token()));
         arguments.addAll(List.of(options));
         return Concord.commandLine(
                         Terminal.plain(shell.out, shell.err),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.concord.cli.Shell;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -11,20 +12,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class WatchCommandTest {
     private static final List<String> ALL = List.of("3", "4", "5", "6");
 
-    private final StoreShell shell = new StoreShell();
-    private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
+    @RegisterExtension
+    final Shell shell = new Shell();
 
-    @AfterEach
-    void stop() {
-        shell.close();
-    }
+    private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
 
     /** Starts a node that sends some commits after the last one that the client has, and then half a commit. */
     private URI node(String name, int commits) {
@@ -67,34 +64,24 @@ class WatchCommandTest {
 
     @Test
     void the_watch_ends_when_its_output_is_closed() {
-        var node = node("n1", ALL.size());
+        shell.given("put a 1", "put b 2", "put c 3");
 
-        assertThat(shell.concordUntil(1, "watch --output json", node)).isEqualTo(1);
+        assertThat(shell.concordUntil(1, "watch --from-revision 1 --output json"))
+                .isEqualTo(1);
 
         assertThat(shell.err.toString()).contains("the output could not be written completely");
-        assertThat(heard).hasSize(1);
+        assertThat(shell.tap().requests()).hasSize(1);
     }
 
     @Test
     void the_watch_ends_after_the_requested_number_of_commits_even_if_the_node_stays_silent() {
-        var over = new CountDownLatch(1);
-        var quiet = shell.endpoints.open(exchange -> {
-            exchange.sendResponseHeaders(200, 0);
-            send(exchange, event("3"));
-            try {
-                over.await();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        // A progress event would end the silence.
+        shell.settings.setting("concord.watch.progress-millis", "20000");
+        shell.given("put a 1");
 
-        try {
-            assertTimeoutPreemptively(
-                    Duration.ofSeconds(10),
-                    () -> assertThat(shell.concord("watch --count 1 --output json", quiet))
-                            .isZero());
-        } finally {
-            over.countDown();
-        }
+        assertTimeoutPreemptively(
+                Duration.ofSeconds(10),
+                () -> assertThat(shell.concord("watch --from-revision 1 --count 1 --output json"))
+                        .isZero());
     }
 }

@@ -2,89 +2,55 @@ package io.concord.cli.tokens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.Concord;
-import io.concord.cli.console.Terminal;
-import io.concord.cli.remote.FakeEndpoints;
+import io.concord.cli.Shell;
+import io.concord.cli.console.JsonValues;
+import jakarta.json.JsonObject;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.net.URI;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Comparator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests and output of {@code concord token}. */
 class TokensCommandTest {
-    private static final String TOKEN =
-            "{\"id\":\"0a1b\",\"name\":\"ci\",\"groups\":[\"a\",\"b\"],\"grants\":[{\"namespace\":"
-                    + "\"*\",\"key\":\"flags/**\",\"verbs\":[\"read\",\"watch\"]}],\"key\":\"k\",\"created\":\"C\","
-                    + "\"createdBy\":{\"issuer\":\"i\",\"subject\":\"root\"},\"expires\":\"E\",\"revoked\":false}";
-
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-    private final List<String> heard = Collections.synchronizedList(new ArrayList<>());
-    private final Deque<String> answers = new ArrayDeque<>();
-    private final FakeEndpoints endpoints = new FakeEndpoints();
-    private final URI endpoint;
-
-    TokensCommandTest() {
-        endpoint = endpoints.open(exchange -> {
-            heard.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-                    + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-            heard.add(exchange.getRequestHeaders().getFirst("Authorization"));
-            var body = answers.isEmpty() ? new byte[0] : answers.remove().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length == 0 ? -1 : body.length);
-            exchange.getResponseBody().write(body);
-        });
-    }
-
-    @AfterEach
-    void stop() {
-        endpoints.close();
-    }
-
-    private int run(String... arguments) {
-        var all = new ArrayList<>(List.of("token"));
-        all.addAll(List.of(arguments));
-        all.addAll(List.of("--endpoint", endpoint.toString(), "--token", "t"));
-        return Concord.commandLine(Terminal.plain(out, err)).execute(all.toArray(String[]::new));
-    }
+    @RegisterExtension
+    final Shell shell = new Shell();
 
     @Test
     void create_prints_only_the_token_on_standard_output() {
-        answers.add("{\"id\":\"0a1b\",\"expires\":\"E\",\"token\":\"x.y.z\"}");
+        assertThat(shell.concord("token create ci --group a,b --group c --grant read:*:flags/** --lifetime 7d"))
+                .isZero();
 
-        int code =
-                run("create", "ci", "--group", "a,b", "--group", "c", "--grant", "read:*:flags/**", "--lifetime", "7d");
-
-        assertThat(code).isZero();
-        assertThat(out).hasToString("x.y.z" + System.lineSeparator());
-        assertThat(err.toString()).contains("0a1b").contains("E").doesNotContain("x.y.z");
-        assertThat(heard.get(0))
+        var request = shell.tap().last();
+        var made = request.answerJson();
+        assertThat(shell.out).hasToString(made.getString("token") + System.lineSeparator());
+        assertThat(shell.err.toString())
+                .contains(made.getString("id"), made.getString("expires"))
+                .doesNotContain(made.getString("token"));
+        assertThat(request.line() + " " + request.body())
                 .isEqualTo("POST /v1/tokens {\"name\":\"ci\",\"groups\":[\"a\",\"b\",\"c\"],\"grants\":[{\"namespace\":"
                         + "\"*\",\"key\":\"flags/**\",\"verbs\":[\"read\"]}],\"lifetime\":\"7d\"}");
-        assertThat(heard.get(1)).isEqualTo("Bearer t");
+        assertThat(request.header("Authorization"))
+                .isEqualTo("Bearer " + shell.store().token());
     }
 
     @Test
     void the_secret_authenticates_a_request_without_being_sent(@TempDir Path directory) throws IOException {
         var file = Files.writeString(directory.resolve("secret"), "0123456789abcdef0123456789abcdef\n");
-        answers.add("{\"id\":\"0a1b\",\"expires\":\"E\",\"token\":\"x.y.z\"}");
+        shell.settings.setting("concord.tokens.secret-file", file.toString());
 
-        assertThat(run("create", "ci", "--secret-file", file.toString())).isZero();
+        assertThat(shell.concord("token create ci --secret-file " + file))
+                .as(shell.err.toString())
+                .isZero();
 
-        assertThat(heard.get(1))
+        assertThat(shell.tap().last().header("Authorization"))
                 .startsWith("Bearer eyJ0eXAiOiJjb25jb3JkLXNlY3JldCtqd3Qi")
                 .doesNotContain("0123456789");
     }
@@ -103,32 +69,67 @@ class TokensCommandTest {
 
     @Test
     void the_list_contains_all_pages_as_a_table_or_as_json() {
-        var other = TOKEN.replace("0a1b", "0c2d").replace("false", "true");
-        var first = "{\"revision\":1,\"tokens\":[" + TOKEN + "],\"cursor\":\"0a1b\"}";
-        var second = "{\"revision\":1,\"tokens\":[" + other + "]}";
-        answers.addAll(List.of(first, second, first, second));
+        // One more than a page has.
+        var made = IntStream.rangeClosed(0, 1000)
+                .parallel()
+                .mapToObj(number -> create())
+                .sorted(Comparator.comparing(token -> token.getString("id")))
+                .toList();
+        var revoked = made.get(1000);
+        shell.given("token revoke " + revoked.getString("id"));
+        var revokedAt =
+                shell.json("GET", "/v1/tokens/" + revoked.getString("id"), "").getString("revokedAt");
 
-        assertThat(run("list")).isZero();
-        assertThat(run("list", "--output", "json")).isZero();
+        assertThat(shell.concord("token list")).isZero();
 
-        assertThat(out.toString().lines())
+        assertThat(shell.rows().get(0)).isEqualTo("ID|NAME|GROUPS|GRANTS|CREATED|BY|EXPIRES|REVOKED");
+        assertThat(shell.rows().stream().skip(1))
+                .containsExactlyElementsOf(made.stream()
+                        .map(token -> String.join(
+                                "|",
+                                token.getString("id"),
+                                "ci|a,b|read+watch:*:flags/**",
+                                token.getString("created"),
+                                "embedded",
+                                token.getString("expires"),
+                                token.equals(revoked) ? revokedAt : "-"))
+                        .toList());
+        assertThat(shell.tap().lines())
                 .containsExactly(
-                        "ID    NAME  GROUPS  GRANTS                 CREATED  BY    EXPIRES  REVOKED",
-                        "0a1b  ci    a,b     read+watch:*:flags/**  C        root  E        -",
-                        "0c2d  ci    a,b     read+watch:*:flags/**  C        root  E        yes",
-                        "{\"tokens\":[" + TOKEN + "," + other + "]}");
-        assertThat(heard.get(2)).startsWith("GET /v1/tokens?limit=1000&cursor=0a1b ");
+                        "GET /v1/tokens?limit=1000",
+                        "GET /v1/tokens?limit=1000&cursor=" + made.get(999).getString("id"));
+
+        assertThat(shell.concord("token list --output json")).isZero();
+
+        var pages = shell.tap().requests().stream()
+                .skip(2)
+                .flatMap(page -> page.answerJson().getJsonArray("tokens").stream())
+                .map(Object::toString)
+                .toList();
+        assertThat(pages).hasSize(1001);
+        assertThat(shell.out.toString().lines().skip(1002))
+                .containsExactly("{\"tokens\":[" + String.join(",", pages) + "]}");
     }
 
     @Test
     void several_tokens_are_revoked_by_their_ids_and_keys_are_rotated() {
-        assertThat(run("revoke", "0a1b", "0c2d")).isZero();
-        answers.add("{\"id\":\"k2\"}");
-        assertThat(run("rotate-keys")).isZero();
+        var first = create().getString("id");
+        var second = create().getString("id");
 
-        assertThat(heard.get(0)).startsWith("DELETE /v1/tokens/0a1b ");
-        assertThat(heard.get(2)).startsWith("DELETE /v1/tokens/0c2d ");
-        assertThat(heard.get(4)).startsWith("POST /v1/tokens/keys ");
-        assertThat(out).hasToString("k2" + System.lineSeparator());
+        assertThat(shell.run("token", "revoke", first, second)).isZero();
+        assertThat(shell.concord("token rotate-keys")).isZero();
+
+        assertThat(shell.tap().lines())
+                .containsExactly("DELETE /v1/tokens/" + first, "DELETE /v1/tokens/" + second, "POST /v1/tokens/keys");
+        assertThat(shell.out).hasToString(shell.tap().last().answerJson().getString("id") + System.lineSeparator());
+        assertThat(JsonValues.objects(shell.json("GET", "/v1/tokens", ""), "tokens"))
+                .hasSize(2)
+                .allMatch(token -> token.getBoolean("revoked"));
+    }
+
+    private JsonObject create() {
+        return shell.json("POST", "/v1/tokens", """
+                {"name":"ci","lifetime":"1d","groups":["a","b"],\
+                "grants":[{"namespace":"*","key":"flags/**","verbs":["read","watch"]}]}""");
     }
 }
