@@ -96,8 +96,10 @@ final class Container implements AutoCloseable {
         var host = new StandardHost();
         host.setName(HOST);
         host.setErrorReportValveClass("");
+        host.getPipeline().addValve(new MissingVersion());
         host.getPipeline().addValve(new SecurityHeaders());
         host.getPipeline().addValve(new ContainerErrors());
+        host.getPipeline().addValve(new BackslashRoot());
         host.addChild(context);
         var engine = new StandardEngine();
         engine.setName("concord");

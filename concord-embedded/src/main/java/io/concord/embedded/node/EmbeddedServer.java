@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link Node} as the only member of its cluster, behind a {@link Container}. */
 public final class EmbeddedServer implements Server {
+    static {
+        JdkTimer.start();
+    }
+
     private final NodeConfig config;
     private final RandomToken token;
     private final MemoryDisk memory = new MemoryDisk();

@@ -14,7 +14,6 @@ final class LoopbackConnector extends Connector {
     /** Characters that URIs forbid and browsers send. Concord accepts or refuses them itself. */
     private static final String RELAXED = "\"<>[\\]^`{|}";
 
-    private static final int HEAD_BYTES_MAX = 64 << 10;
     private static final int BODY_BYTES_MAX = 16 << 20;
     private static final int IDLE_MILLIS = 11 * 60_000;
 
@@ -28,12 +27,11 @@ final class LoopbackConnector extends Connector {
     }
 
     private static Http11NioProtocol protocol(HttpsSettings settings) {
-        var protocol = new Http11NioProtocol();
+        var protocol = new RecordingProtocol();
         protocol.setAddress(InetAddress.getLoopbackAddress());
         protocol.setMinSpareThreads(0);
         protocol.setRelaxedPathChars(RELAXED);
         protocol.setRelaxedQueryChars(RELAXED);
-        protocol.setMaxHttpHeaderSize(HEAD_BYTES_MAX);
         protocol.setMaxSwallowSize(BODY_BYTES_MAX);
         protocol.setMaxKeepAliveRequests(-1);
         protocol.setUseKeepAliveResponseHeader(false);
@@ -45,10 +43,12 @@ final class LoopbackConnector extends Connector {
     @Override
     public Request createRequest(org.apache.coyote.Request head) {
         return new Request(this, head) {
-            /** Tomcat itself refuses heads that can be read in two ways. */
             @Override
             public Object getAttribute(String name) {
-                return name.equals(Wire.CHECKED) ? true : super.getAttribute(name);
+                if (name.equals(Wire.RECEIVED) && super.getAttribute(name) == null) {
+                    setAttribute(name, RecordingProtocol.takeHead(head));
+                }
+                return super.getAttribute(name);
             }
         };
     }

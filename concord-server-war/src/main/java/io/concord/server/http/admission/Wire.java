@@ -25,8 +25,8 @@ public final class Wire {
     private static final ConcurrentHashMap<String, Method> METHODS = new ConcurrentHashMap<>();
     private static final ConcurrentHashMap<String, Field> FIELDS = new ConcurrentHashMap<>();
 
-    /** Attribute of a request to another container, which itself refuses ambiguous heads. */
-    public static final String CHECKED = "io.concord.head-checked";
+    /** Attribute in which another container gives the head as it was received, one character for each byte. */
+    public static final String RECEIVED = "io.concord.received";
 
     private Wire() {}
 
@@ -37,7 +37,7 @@ public final class Wire {
      * @throws io.concord.server.service.RequestFailure if the head is ambiguous
      */
     public static void check(HttpServletRequest request, HttpServletResponse response) {
-        var read = request.getAttribute(CHECKED) == null ? read(request) : Optional.<String>empty();
+        var read = request.getAttribute(RECEIVED) instanceof String given ? Optional.of(given) : read(request);
         if (read.isPresent()
                 && WireHead.last(read.get(), request.getMethod()).check().isChunked()) {
             response.setHeader("Connection", "close");
