@@ -2,16 +2,8 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
-import io.concord.cli.dev.keys.TokenGroup;
 import java.io.IOException;
-import java.net.Socket;
-import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,16 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Sends requests that a proxy and the server may read differently, each followed by a second request on the same connection. The
  * server answers 400 and closes the connection, so that it never reads the rest as a request.
  */
-@ExtendWith(SharedCluster.class)
-class AmbiguousRequestsIT {
-    private static final Pattern STATUS = Pattern.compile("^HTTP/1\\.1 \\d{3}", Pattern.MULTILINE);
-
-    private final LocalCluster cluster;
-    private final String token;
-
-    AmbiguousRequestsIT(LocalCluster cluster) {
-        this.cluster = cluster;
-        this.token = cluster.tokens().mint("alice", TokenGroup.WRITER, Duration.ofHours(1));
+@OnBothHosts
+class AmbiguousRequestsIT extends PipelinedRequests {
+    AmbiguousRequestsIT(Host host) {
+        super(host);
     }
 
     @ParameterizedTest
@@ -78,8 +64,6 @@ class AmbiguousRequestsIT {
     void a_method_that_is_not_in_capitals_is_refused(String method) throws IOException {
         refused(method + " /v1/kv/ambiguous HTTP/1.1\r\nHost: localhost\r\n" + authorization() + "\r\n");
         refused(method + " /v1/watch HTTP/1.1\r\nHost: localhost\r\n" + authorization() + "\r\n");
-        refused(method + " /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n");
-        refused(method + " /openapi HTTP/1.1\r\nHost: localhost\r\n\r\n");
     }
 
     @ParameterizedTest
@@ -99,28 +83,6 @@ class AmbiguousRequestsIT {
     @Test
     void lines_without_a_carriage_return_are_refused() throws IOException {
         refused(("GET /v1/kv/a HTTP/1.1\r\nHost: localhost\r\n" + authorization() + "\r\n").replace("\r\n", "\n"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"/health/live", "/openapi", "/metrics", "/openapi/ui/"})
-    void ambiguous_requests_to_paths_of_the_container_are_refused(String path) throws IOException {
-        var line = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n";
-
-        refused(line + "Content-Length: +1\r\n\r\na");
-        refused(line + "Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n");
-        refused(line + "X-A : b\r\n\r\n");
-        refused(line + "Host: localhost\r\n\r\n");
-    }
-
-    /** The container remembers where a path leads. It would answer a second request for these paths with 500. */
-    @ParameterizedTest
-    @ValueSource(strings = {"/health//..", "/health/live;x=y//..", "/metrics//.."})
-    void a_path_that_leaves_a_part_of_the_container_is_refused_each_time(String path) throws IOException {
-        var request =
-                "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n" + authorization() + "Connection: close\r\n\r\n";
-
-        assertThat(answers(request)).startsWith("HTTP/1.1 40");
-        assertThat(answers(request)).startsWith("HTTP/1.1 40");
     }
 
     /**
@@ -179,37 +141,5 @@ class AmbiguousRequestsIT {
                 .hasSize(2)
                 .last()
                 .isEqualTo("HTTP/1.1 404");
-    }
-
-    private void refused(String request) throws IOException {
-        var answer = answers(request);
-
-        assertThat(answer).startsWith("HTTP/1.1 400");
-        assertThat(STATUS.matcher(answer).results().count()).as(answer).isOne();
-    }
-
-    /** Sends the request and a second one that asks to close the connection. Returns everything that the server sends. */
-    private String answers(String request) throws IOException {
-        var endpoint = cluster.endpoint("n1");
-        var next =
-                "GET /v1/kv/smuggled HTTP/1.1\r\nHost: localhost\r\n" + authorization() + "Connection: close\r\n\r\n";
-        try (var socket = new Socket(endpoint.getHost(), endpoint.getPort())) {
-            socket.setSoTimeout(20_000);
-            socket.getOutputStream().write((request + next).getBytes(StandardCharsets.ISO_8859_1));
-            var answer = new StringBuilder();
-            var in = socket.getInputStream();
-            try {
-                for (var read = in.read(); read >= 0; read = in.read()) {
-                    answer.append((char) read);
-                }
-            } catch (SocketException reset) {
-                // Expected: the server closes the connection without reading the second request.
-            }
-            return answer.toString();
-        }
-    }
-
-    private String authorization() {
-        return "Authorization: Bearer " + token + "\r\n";
     }
 }

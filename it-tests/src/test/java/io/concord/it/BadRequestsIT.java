@@ -2,8 +2,9 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
+import io.concord.cli.dev.keys.SigningKey;
 import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.cli.dev.keys.TokenMinter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends thousands of bad requests to a real server that checks tokens. Each request depends only on a seed and its number. The
+ * Sends thousands of bad requests to a node on Open Liberty and to the embedded server. Each request depends only on a seed and its number. The
  * property {@code random.seed} sets the seed, {@code fuzz.requests} the number of requests, and {@code fuzz.first} the number of
  * the first one.
  */
@@ -36,28 +37,39 @@ class BadRequestsIT {
             var client = SharedCluster.client(cluster, "n1", TokenGroup.ADMIN);
             var logs = new LogFiles(cluster.files("n1"));
 
-            var failures = sendAll(cluster).failures();
+            sendAll(Host.of(cluster), cluster.tokens(), "liberty");
 
-            assertThat(failures.stream().limit(FAILURES_SHOWN))
-                    .as("%d failures", failures.size())
-                    .isEmpty();
             assertThat(client.send("GET", "/health/ready", null).statusCode()).isEqualTo(200);
-            // Earlier entries may be gone: some of the requests are valid, and one of those clears the store.
-            assertThat(client.put("after", "value").statusCode()).isEqualTo(201);
-            assertThat(Client.text(client.get("after"))).isEqualTo("value");
             checkLogs(logs);
         }
     }
 
-    private static FuzzRun sendAll(LocalCluster cluster) throws Exception {
-        var run = new FuzzRun(SEED, cluster.endpoint("n1"), cluster.tokens());
+    /** The host fails when it is closed if the server has logged anything. */
+    @Test
+    void no_bad_request_harms_the_embedded_server_or_makes_it_log() throws Exception {
+        try (var host = EmbeddedHost.start()) {
+            sendAll(host, new TokenMinter(SigningKey.generate()), "embedded");
+        }
+    }
+
+    /** Sends the requests, and checks their answers and that the host still works. */
+    private static void sendAll(Host host, TokenMinter minter, String name) throws Exception {
+        var run = new FuzzRun(SEED, host.endpoint("n1"), new FuzzTokens(host.token(TokenGroup.ADMIN), minter));
         var started = System.nanoTime();
         run.send(FIRST, REQUESTS);
         System.out.printf(
-                "Fuzz: seed %d, requests %d to %d in %d s, answers %s%n",
-                SEED, FIRST, FIRST + REQUESTS - 1, (System.nanoTime() - started) / 1_000_000_000, run.statuses());
-        Files.write(Path.of("target", "fuzz-failures.txt"), run.failures());
-        return run;
+                "Fuzz on %s: seed %d, requests %d to %d in %d s, answers %s%n",
+                name, SEED, FIRST, FIRST + REQUESTS - 1, (System.nanoTime() - started) / 1_000_000_000, run.statuses());
+        var failures = run.failures();
+        Files.write(Path.of("target", "fuzz-failures-" + name + ".txt"), failures);
+
+        assertThat(failures.stream().limit(FAILURES_SHOWN))
+                .as("%d failures", failures.size())
+                .isEmpty();
+        var client = host.client("n1", TokenGroup.ADMIN);
+        // Earlier entries may be gone: some of the requests are valid, and one of those clears the store.
+        assertThat(client.put("after", "value").statusCode()).isEqualTo(201);
+        assertThat(Client.text(client.get("after"))).isEqualTo("value");
     }
 
     private static void checkLogs(LogFiles logs) throws IOException {

@@ -2,7 +2,6 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -17,7 +16,6 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.core.protocol.ErrorCode.Effect;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
@@ -26,29 +24,17 @@ import io.concord.core.protocol.batch.BatchResponse;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests batches over HTTP: each operation has its own outcome, and a retry has no second effect. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class BatchIT {
-    private static final List<String> ALL = List.of("n1", "n2", "n3");
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int ROUNDS = 60;
-    private static final int INCREMENTS_EACH_ROUND = 20;
 
-    private static LocalCluster cluster;
+    private final Host host;
 
-    @BeforeAll
-    static void start(LocalCluster shared) {
-        cluster = shared;
+    BatchIT(Host host) {
+        this.host = host;
     }
 
     @Test
@@ -140,7 +126,7 @@ class BatchIT {
 
         var got = writer.send("GET", "/v1/batch", null);
         var asked = writer.send("OPTIONS", "/v1/batch", null);
-        var nobody = new Client(cluster.endpoint("n1"), null)
+        var nobody = new Client(host.endpoint("n1"), null)
                 .send("POST", "/v1/batch", none, "Content-Type", BatchCodec.MEDIA_TYPE);
 
         assertThat(got.statusCode()).isEqualTo(405);
@@ -159,104 +145,26 @@ class BatchIT {
         assertThat(Client.header(got, "X-Content-Type-Options")).isEqualTo("nosniff");
     }
 
-    @Test
-    void batches_are_counted_in_the_request_metrics() throws IOException {
-        var client = client("n1", TokenGroup.WRITER);
-        post(client, BatchCodec.encode(new BatchRequest(List.of())), BatchCodec.MEDIA_TYPE);
-        post(client, new byte[] {9}, BatchCodec.MEDIA_TYPE);
-
-        var metrics = Client.text(client.send("GET", "/metrics", null));
-
-        assertThat(metrics.lines().filter(line -> line.startsWith("concord_requests_total{")))
-                .anyMatch(line -> line.contains("operation=\"execute\"") && line.contains("result=\"ok\""))
-                .anyMatch(
-                        line -> line.contains("operation=\"execute\"") && line.contains("result=\"invalid-request\""));
-    }
-
-    @Tag("long")
-    @Test
-    void every_increment_counts_once_while_the_leader_is_killed() throws IOException {
-        var leader = Clusters.leader(cluster, ALL, TIMEOUT);
-        for (int round = 0; round < ROUNDS; round++) {
-            if (round == ROUNDS / 3) {
-                cluster.kill(leader);
-            }
-            settle(round, time());
-        }
-        cluster.start(leader);
-        cluster.awaitReady(Clusters.START_TIMEOUT);
-
-        var counted = (DataOutcome.Found)
-                execute(client(leader, TokenGroup.WRITER), new BatchOperation.Get(name("counter"), false))
-                        .replies()
-                        .get(0)
-                        .outcome();
-
-        assertThat(new String(counted.entry().orElseThrow().value().toByteArray(), StandardCharsets.US_ASCII))
-                .isEqualTo(Integer.toString(ROUNDS * INCREMENTS_EACH_ROUND));
-    }
-
-    /** Returns the cluster's time in milliseconds, from any running node. */
-    private static long time() throws IOException {
-        var running = ALL.stream().filter(cluster::isRunning).findFirst().orElseThrow();
-        return execute(client(running, TokenGroup.WRITER)).timeMillis();
-    }
-
-    /** Sends the increments of a round to one node after the other until the outcome of each is certain. */
-    private static void settle(int round, long firstMillis) {
-        List<BatchOperation> open = new ArrayList<>(IntStream.range(0, INCREMENTS_EACH_ROUND)
-                .mapToObj(i -> (BatchOperation) new BatchOperation.Write(
-                        new RequestId("count-" + round + "-" + i), firstMillis, increment("counter")))
-                .toList());
-        var until = Instant.now().plus(TIMEOUT);
-        for (int attempt = round; !open.isEmpty(); attempt++) {
-            assertThat(Instant.now()).isBefore(until);
-            try {
-                var replies = execute(
-                                client(ALL.get(attempt % 3), TokenGroup.WRITER), open.toArray(BatchOperation[]::new))
-                        .replies();
-                var left = new ArrayList<BatchOperation>();
-                for (int i = 0; i < replies.size(); i++) {
-                    if (!isSettled(replies.get(i).outcome())) {
-                        left.add(open.get(i));
-                    }
-                }
-                open = left;
-            } catch (IOException e) {
-                assertThat(cluster.isRunning(ALL.get(attempt % 3))).isFalse();
-            }
-        }
-    }
-
-    private static boolean isSettled(Outcome outcome) {
-        if (outcome instanceof BatchOutcome.Failed failed) {
-            assertThat(failed.effect()).as(failed.detail()).isNotEqualTo(Effect.REFUSED);
-            return false;
-        }
-        assertThat(outcome).isInstanceOf(DataOutcome.Incremented.class);
-        return true;
-    }
-
-    private static Outcome outcome(String nodeId, BatchOperation operation) throws IOException {
+    private Outcome outcome(String nodeId, BatchOperation operation) throws IOException {
         return execute(client(nodeId, TokenGroup.WRITER), operation)
                 .replies()
                 .get(0)
                 .outcome();
     }
 
-    private static BatchResponse execute(Client client, BatchOperation... operations) throws IOException {
+    static BatchResponse execute(Client client, BatchOperation... operations) throws IOException {
         var response = post(client, BatchCodec.encode(new BatchRequest(List.of(operations))), BatchCodec.MEDIA_TYPE);
         assertThat(response.statusCode()).as(Client.text(response)).isEqualTo(200);
         assertThat(Client.header(response, "Content-Type")).isEqualTo(BatchCodec.MEDIA_TYPE);
         return BatchCodec.decodeResponse(response.body());
     }
 
-    private static HttpResponse<byte[]> post(Client client, byte[] body, String type) throws IOException {
+    static HttpResponse<byte[]> post(Client client, byte[] body, String type) throws IOException {
         return client.send("POST", "/v1/batch", body, "Content-Type", type);
     }
 
-    private static Client client(String nodeId, TokenGroup group) {
-        return SharedCluster.client(cluster, nodeId, group);
+    private Client client(String nodeId, TokenGroup group) {
+        return host.client(nodeId, group);
     }
 
     private static BatchOperation write(String requestId, DataOperation.Change change) {
@@ -273,11 +181,11 @@ class BatchIT {
                 false);
     }
 
-    private static DataOperation.Change increment(String key) {
+    static DataOperation.Change increment(String key) {
         return new DataOperation.Increment(name(key), 1, 0, Expiry.byDefault());
     }
 
-    private static EntryName name(String key) {
+    static EntryName name(String key) {
         return new EntryName(Namespace.DEFAULT, new Key("batch/" + key));
     }
 }

@@ -3,7 +3,6 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.it.cache.CacheWorker.Work;
 import io.concord.it.cache.RecordingListener;
@@ -20,21 +19,20 @@ import javax.cache.configuration.MutableConfiguration;
 import javax.cache.spi.CachingProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests which changes a listener gets from its own JVM and from another one. */
-@ExtendWith(SharedCluster.class)
+@OnEmbeddedHost
 class CacheListenersIT {
     private static final int LINES = 300;
     private static final int OWN_WRITES = 200;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final LocalCluster cluster;
+    private final Host host;
     private final CachingProvider provider = Caching.getCachingProvider();
     private final CacheManager manager;
 
-    CacheListenersIT(LocalCluster cluster) {
-        this.cluster = cluster;
+    CacheListenersIT(Host host) {
+        this.host = host;
         var properties = new Properties();
         properties.setProperty("concord.client.token", token());
         manager = provider.getCacheManager(uri(), null, properties);
@@ -114,13 +112,13 @@ class CacheListenersIT {
 
     private URI uri() {
         return URI.create("concord+http://"
-                + cluster.endpoints().stream()
+                + host.endpoints().stream()
                         .map(endpoint -> "127.0.0.1:" + endpoint.getPort())
                         .collect(Collectors.joining(","))
                 + "/");
     }
 
     private String token() {
-        return cluster.tokens().mint("cache-listeners", TokenGroup.WRITER, Duration.ofHours(1));
+        return host.token("cache-listeners", TokenGroup.WRITER, Duration.ofHours(1));
     }
 }

@@ -31,13 +31,15 @@ public final class Clusters {
     /** The cipher between members. With the quick compiler alone, AES-GCM is slow and would delay every message. */
     private static final String CIPHER = "TLS_CHACHA20_POLY1305_SHA256";
 
+    /** Requests without a timeout of their own may take long on a busy machine, above all the first ones. */
+    static final String REQUEST_TIMEOUT_MILLIS = "20000";
+
     static final LaunchOptions OPTIONS = LaunchOptions.NONE
             .withJvmArguments(
                     "-XX:TieredStopAtLevel=1",
                     "-Djdk.tls.client.cipherSuites=" + CIPHER,
                     "-Djdk.tls.server.cipherSuites=" + CIPHER)
-            // Requests without a timeout of their own may take long on a busy machine, above all the first ones.
-            .withEnvironment("CONCORD_REQUEST_TIMEOUT_MILLIS", "20000");
+            .withEnvironment("CONCORD_REQUEST_TIMEOUT_MILLIS", REQUEST_TIMEOUT_MILLIS);
 
     private Clusters() {}
 

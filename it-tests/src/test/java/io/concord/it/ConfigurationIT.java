@@ -1,27 +1,25 @@
 package io.concord.it;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Two instances of an application follow their configuration and a feature flag, which an operator changes by commands. */
-@ExtendWith(SharedCluster.class)
+@OnEmbeddedHost
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConfigurationIT {
     private final ShopOperator operator;
     private final OtherJvm one;
     private final OtherJvm other;
 
-    ConfigurationIT(LocalCluster cluster) throws IOException {
-        operator = new ShopOperator(cluster);
+    ConfigurationIT(Host host) throws IOException {
+        operator = new ShopOperator(host);
         operator.greet("hello");
         var copies = Clusters.emptied("configuration");
-        one = ConfiguredApplication.start(cluster, copies);
-        other = ConfiguredApplication.start(cluster, copies);
+        one = ConfiguredApplication.start(host, copies);
+        other = ConfiguredApplication.start(host, copies);
     }
 
     @AfterAll

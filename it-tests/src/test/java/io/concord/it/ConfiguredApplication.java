@@ -1,7 +1,6 @@
 package io.concord.it;
 
 import dev.openfeature.sdk.OpenFeatureAPI;
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.client.Concord;
 import io.concord.openfeature.ConcordProvider;
@@ -22,9 +21,8 @@ public final class ConfiguredApplication {
      *
      * @param copies the directory for the last copies of the configuration and of the flags
      */
-    public static OtherJvm start(LocalCluster cluster, Path copies) throws IOException {
-        var environment = new HashMap<>(
-                Shell.of(cluster, TokenGroup.READER, cluster.endpoints()).environment());
+    public static OtherJvm start(Host host, Path copies) throws IOException {
+        var environment = new HashMap<>(Shell.of(host, TokenGroup.READER).environment());
         // Enough for the first read on a busy machine.
         environment.put("CONCORD_CLIENT_TIMEOUT_MILLIS", "20000");
         return OtherJvm.start(

@@ -3,7 +3,6 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -19,24 +18,23 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Locks, semaphores, elections and services over HTTP and with the command line, at all members of one cluster. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class CoordinationIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final LocalCluster cluster;
+    private final Host host;
     private final ExecutorService callers = Executors.newCachedThreadPool();
 
     /** New for each test, so that tests cannot hold each other's locks. */
     private final String name = "it-" + UUID.randomUUID();
 
-    CoordinationIT(LocalCluster cluster) {
-        this.cluster = cluster;
+    CoordinationIT(Host host) {
+        this.host = host;
     }
 
     @AfterEach
@@ -45,7 +43,7 @@ class CoordinationIT {
     }
 
     private Client at(int node) {
-        return SharedCluster.client(cluster, NODES.get(node % NODES.size()), TokenGroup.WRITER);
+        return host.client(NODES.get(node % NODES.size()), TokenGroup.WRITER);
     }
 
     private String lock() {
@@ -282,6 +280,6 @@ class CoordinationIT {
     }
 
     private Shell shell() {
-        return Shell.of(cluster, TokenGroup.WRITER, cluster.endpoints());
+        return Shell.of(host, TokenGroup.WRITER);
     }
 }

@@ -2,21 +2,20 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests of reading, writing and deleting entries over HTTP on a cluster of three nodes. */
-@ExtendWith(SharedCluster.class)
+/** Tests of reading, writing and deleting entries over HTTP. */
+@OnBothHosts
 class EntriesIT {
     private static final int VALUE_BYTES_MAX = 1 << 20;
 
@@ -24,10 +23,10 @@ class EntriesIT {
     private final Client n2;
     private final Client n3;
 
-    EntriesIT(LocalCluster cluster) {
-        n1 = SharedCluster.client(cluster, "n1", TokenGroup.WRITER);
-        n2 = SharedCluster.client(cluster, "n2", TokenGroup.WRITER);
-        n3 = SharedCluster.client(cluster, "n3", TokenGroup.WRITER);
+    EntriesIT(Host host) {
+        n1 = host.client("n1", TokenGroup.WRITER);
+        n2 = host.client("n2", TokenGroup.WRITER);
+        n3 = host.client("n3", TokenGroup.WRITER);
     }
 
     @Test
@@ -373,5 +372,18 @@ class EntriesIT {
         assertThat(response.statusCode()).isEqualTo(405);
         assertThat(Client.header(response, "Allow")).contains("GET", "PUT", "POST", "DELETE");
         assertThat(Client.code(response)).isEqualTo("method-not-allowed");
+    }
+
+    @Test
+    void the_expires_header_contains_the_deadline() throws IOException {
+        var before = Instant.now();
+        n1.send("PUT", "/v1/kv/expiry/told?ttl=10m", new byte[] {1});
+
+        var expiry = ExpiryIT.expires(n2.get("expiry/told"));
+
+        // The header has whole seconds, and the cluster's time may lag a little.
+        assertThat(expiry).isBetween(before.plusSeconds(600 - 2), Instant.now().plusSeconds(600 + 2));
+        assertThat(Client.header(n3.send("HEAD", "/v1/kv/expiry/told", null), "Expires"))
+                .isNotEmpty();
     }
 }

@@ -2,7 +2,6 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.keys.TokenMinter;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -35,10 +34,10 @@ final class FuzzRun {
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final Map<Integer, AtomicInteger> statuses = new ConcurrentSkipListMap<>();
 
-    FuzzRun(long seed, URI endpoint, TokenMinter minter) {
+    FuzzRun(long seed, URI endpoint, FuzzTokens tokens) {
         this.seed = seed;
         this.endpoint = endpoint;
-        var tokens = new FuzzTokens(minter);
+
         requests = new FuzzRequests(seed, tokens, OpenApiDocument.ofYaml(OpenApiDocument.text()));
         client = new FuzzClient(endpoint, tokens);
     }

@@ -17,8 +17,9 @@ final class FuzzTokens {
     private final String good;
     private final List<String> bad = new ArrayList<>();
 
-    FuzzTokens(TokenMinter minter) {
-        good = minter.mint("alice", TokenGroup.ADMIN, Duration.ofHours(1));
+    /** @param minter signs the tokens with bad claims */
+    FuzzTokens(String good, TokenMinter minter) {
+        this.good = good;
         var claims = minter.claims("alice", TokenGroup.ADMIN, Duration.ofHours(1));
         List.of("iss", "aud", "sub", "upn", "groups", "exp", "iat", "jti").forEach(claim -> {
             bad.add(minter.sign(claims.without(claim)));

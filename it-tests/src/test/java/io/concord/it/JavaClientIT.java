@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.client.Codec;
 import io.concord.client.Concord;
@@ -37,25 +36,24 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java client for the whole store, on a cluster of three nodes. */
-@ExtendWith(SharedCluster.class)
+/** The Java client for the whole store, over HTTP and with the token of a writer. */
+@OnEmbeddedHost
 class JavaClientIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final LocalCluster cluster;
+    private final EmbeddedHost host;
     private final Concord concord;
     private final Concord other;
 
     /** New for each test, so that tests do not see each other's entries and locks. */
     private final String name = "java-" + UUID.randomUUID();
 
-    JavaClientIT(LocalCluster cluster) {
-        this.cluster = cluster;
-        this.concord = client("n1", "n2", "n3");
-        this.other = client("n3");
+    JavaClientIT(EmbeddedHost host) {
+        this.host = host;
+        this.concord = client();
+        this.other = client();
     }
 
     @AfterEach
@@ -65,12 +63,10 @@ class JavaClientIT {
         other.close();
     }
 
-    private Concord client(String... nodes) {
+    private Concord client() {
         return Concord.builder()
-                .endpoints(List.of(nodes).stream()
-                        .map(node -> cluster.endpoint(node).toString())
-                        .collect(Collectors.joining(",")))
-                .token(SharedCluster.token(cluster, TokenGroup.WRITER))
+                .endpoints(host.endpoint().toString())
+                .token(host.token(TokenGroup.WRITER))
                 .timeout(TIMEOUT)
                 .connect();
     }
@@ -298,7 +294,7 @@ class JavaClientIT {
                         program.toString());
         assertThat(compiled).as(errors.toString(StandardCharsets.UTF_8)).isZero();
 
-        Supplier<Concord> clients = () -> client("n1", "n2", "n3");
+        Supplier<Concord> clients = this::client;
         try (var loader = new URLClassLoader(
                 new URL[] {directory.toUri().toURL()}, getClass().getClassLoader())) {
             loader.loadClass("Manual").getMethod("run", Supplier.class).invoke(null, clients);

@@ -3,7 +3,6 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
@@ -11,44 +10,32 @@ import io.concord.core.model.Namespace;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchRequest;
+import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Tests of the limits of one identity: requests, bytes, watches and leases. Each test uses identities of its own. */
+/** Tests of the limits of one identity: requests, bytes, watches and leases. */
 @BesideSharedCluster
 class LimitsIT {
     private static final int REQUESTS_EACH_SECOND = 20;
     private static final int BYTES = 1_000_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static LocalCluster cluster = Clusters.of(
-            1,
-            "limits",
-            Clusters.OPTIONS
-                    .withEnvironment("CONCORD_LIMITS_REQUESTS_PER_SECOND", Integer.toString(REQUESTS_EACH_SECOND))
-                    .withEnvironment("CONCORD_LIMITS_BYTES_PER_SECOND", "100000")
-                    .withEnvironment("CONCORD_LIMITS_BURST_SECONDS", "2")
-                    .withEnvironment("CONCORD_LIMITS_WATCHERS_PER_IDENTITY_MAX", "2")
-                    .withEnvironment("CONCORD_LIMITS_LEASES_PER_IDENTITY_MAX", "2"));
+    @AutoClose
+    private final EmbeddedHost host = EmbeddedHost.start(EmbeddedConcord.builder()
+            .setting("concord.limits.requests-per-second", Integer.toString(REQUESTS_EACH_SECOND))
+            .setting("concord.limits.bytes-per-second", "100000")
+            .setting("concord.limits.burst-seconds", "2")
+            .setting("concord.limits.watchers-per-identity-max", "2")
+            .setting("concord.limits.leases-per-identity-max", "2"));
 
-    @BeforeAll
-    static void start() {
-        cluster.startAllAndAwaitReady(Clusters.START_TIMEOUT);
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
-
-    private static Client client(String subject, TokenGroup group) {
-        return new Client(cluster.endpoint("n1"), cluster.tokens().mint(subject, group, Duration.ofHours(1)));
+    private Client client(String subject, TokenGroup group) {
+        return new Client(host.endpoint(), host.token(subject, group, Duration.ofHours(1)));
     }
 
     /** Sends a batch of reads. Each of them counts as a request, so a large batch uses up the rate limit for a while. */

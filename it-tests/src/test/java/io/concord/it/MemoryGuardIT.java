@@ -2,39 +2,24 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.protocol.Headers;
+import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
-import java.nio.file.Files;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests of a store that has reached its memory limit. */
-@Tag("long")
+@BesideSharedCluster
 class MemoryGuardIT {
     private static final int STORE_BYTES_MAX = 2_000_000;
     private static final String VALUE = "x".repeat(100_000);
 
-    private static LocalCluster cluster;
-    private static Client node;
+    @AutoClose
+    private final EmbeddedHost host = EmbeddedHost.start(
+            EmbeddedConcord.builder().setting("concord.limits.store-bytes-max", Integer.toString(STORE_BYTES_MAX)));
 
-    @BeforeAll
-    static void start() {
-        cluster = Clusters.of(
-                1,
-                "memory",
-                Clusters.OPTIONS.withEnvironment("CONCORD_LIMITS_STORE_BYTES_MAX", Integer.toString(STORE_BYTES_MAX)));
-        cluster.startAllAndAwaitReady(Clusters.START_TIMEOUT);
-        node = SharedCluster.client(cluster, "n1", TokenGroup.ADMIN);
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
-    }
+    private final Client node = host.client(TokenGroup.ADMIN);
 
     @Test
     void a_full_store_refuses_growing_writes_and_accepts_all_other_requests() throws IOException {
@@ -51,7 +36,7 @@ class MemoryGuardIT {
         assertThat(node.status().getJsonNumber("memoryBytes").longValue()).isGreaterThan(STORE_BYTES_MAX);
         assertThat(node.status().getJsonNumber("memoryBytesMax").longValue()).isEqualTo(STORE_BYTES_MAX);
 
-        assertThat(Files.readString(cluster.files("n1").consoleLog()))
+        assertThat(String.join("\n", host.takeLog()))
                 .as("a warning, before anything was refused")
                 .contains("more than 80 % of its limit of " + STORE_BYTES_MAX + " bytes");
 
@@ -61,7 +46,7 @@ class MemoryGuardIT {
     }
 
     /** Puts entries until one is refused; returns how many were accepted. */
-    private static int fill() throws IOException {
+    private int fill() throws IOException {
         for (var i = 0; i < 2 * STORE_BYTES_MAX / VALUE.length(); i++) {
             if (node.put("big-" + i, VALUE).statusCode() == 507) {
                 return i;

@@ -2,20 +2,18 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of namespaces over HTTP: creating, joining, limiting, clearing and deleting them, with requests to different nodes. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class NamespacesIT {
     private static final byte[] VALUE = {1};
 
@@ -23,10 +21,10 @@ class NamespacesIT {
     private final Client n2;
     private final Client n3;
 
-    NamespacesIT(LocalCluster cluster) {
-        n1 = SharedCluster.client(cluster, "n1", TokenGroup.WRITER);
-        n2 = SharedCluster.client(cluster, "n2", TokenGroup.WRITER);
-        n3 = SharedCluster.client(cluster, "n3", TokenGroup.WRITER);
+    NamespacesIT(Host host) {
+        n1 = host.client("n1", TokenGroup.WRITER);
+        n2 = host.client("n2", TokenGroup.WRITER);
+        n3 = host.client("n3", TokenGroup.WRITER);
     }
 
     @Test

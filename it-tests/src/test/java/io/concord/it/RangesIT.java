@@ -2,7 +2,6 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -13,23 +12,22 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests requests for many entries over HTTP: pages of one revision from any node, streams, and deletion. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class RangesIT {
     private final Client n1;
     private final Client n2;
     private final Client n3;
 
-    RangesIT(LocalCluster cluster) {
-        n1 = SharedCluster.client(cluster, "n1", TokenGroup.WRITER);
-        n2 = SharedCluster.client(cluster, "n2", TokenGroup.WRITER);
-        n3 = SharedCluster.client(cluster, "n3", TokenGroup.WRITER);
+    RangesIT(Host host) {
+        n1 = host.client("n1", TokenGroup.WRITER);
+        n2 = host.client("n2", TokenGroup.WRITER);
+        n3 = host.client("n3", TokenGroup.WRITER);
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
@@ -22,10 +21,9 @@ import javax.cache.Caching;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the rate limit of {@code docs/jcache.md}, which two clients share. */
-@ExtendWith(SharedCluster.class)
+@OnEmbeddedHost
 class RateLimitIT {
     private static final int THREADS = 8;
     private static final int REQUESTS = 200;
@@ -33,17 +31,18 @@ class RateLimitIT {
     private final CacheManager one;
     private final CacheManager other;
 
-    RateLimitIT(LocalCluster cluster) {
-        one = manager(cluster, "n1");
-        other = manager(cluster, "n2");
+    RateLimitIT(Host host) {
+        one = manager(host, "127.0.0.1");
+        other = manager(host, "localhost");
     }
 
-    private static CacheManager manager(LocalCluster cluster, String node) {
+    /** @param name of this machine; the provider has one manager for each URI */
+    private static CacheManager manager(Host host, String name) {
         var properties = new Properties();
-        properties.setProperty("concord.client.token", SharedCluster.token(cluster, TokenGroup.WRITER));
+        properties.setProperty("concord.client.token", host.token(TokenGroup.WRITER));
         properties.setProperty("concord.client.timeout-millis", "30000");
-        var uri =
-                URI.create("concord+http://127.0.0.1:" + cluster.endpoint(node).getPort() + "/");
+        var uri = URI.create(
+                "concord+http://" + name + ":" + host.endpoints().get(0).getPort() + "/");
         return Caching.getCachingProvider().getCacheManager(uri, null, properties);
     }
 

@@ -2,48 +2,34 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests one backup and one restore on a running cluster. {@link BackupIT} covers large stores, faults and scripts. */
-@ExtendWith(SharedCluster.class)
+/** Tests one backup and one restore on a running store. {@link BackupIT} covers large stores, faults and scripts. */
+@OnBothHosts
 class RestoreIT {
     private static final int ENTRIES = 2_000;
     private static final String RANGE = "/v1/kv?prefix=restore/";
 
-    private final LocalCluster cluster;
-    private final Client admin;
-    private final Shell shell;
+    private final Host host;
 
-    RestoreIT(LocalCluster cluster) {
-        this.cluster = cluster;
-        admin = SharedCluster.client(cluster, "n1", TokenGroup.ADMIN);
-        shell = Shell.of(cluster, TokenGroup.ADMIN, cluster.endpoints());
+    RestoreIT(Host host) {
+        this.host = host;
     }
 
     @Test
     void a_restore_brings_back_deleted_entries_and_removes_later_ones(@TempDir Path directory) throws IOException {
-        checkRestore(directory, "backup", "create");
+        checkRestore(host, directory, "backup", "create");
     }
 
-    @Test
-    void a_backup_salvaged_from_the_disk_of_a_running_node_can_be_restored(@TempDir Path directory) throws IOException {
-        // The leader has every acknowledged write.
-        var leader = Clusters.leader(cluster, List.of("n1", "n2", "n3"), Duration.ofMinutes(1));
-
-        checkRestore(
-                directory, "backup", "salvage", cluster.files(leader).data().toString());
-    }
-
-    private void checkRestore(Path directory, String... command) throws IOException {
+    /** @param command creates the backup */
+    static void checkRestore(Host host, Path directory, String... command) throws IOException {
+        var admin = host.client("n1", TokenGroup.ADMIN);
+        var shell = Shell.of(host, TokenGroup.ADMIN);
         ManyEntries.put(admin, "default", i -> "restore/" + i, ENTRIES, "kept");
         var options = Stream.of("--dir", directory.toString(), "--output", "json");
         var created = shell.concord(Stream.concat(Stream.of(command), options).toArray(String[]::new));
@@ -59,8 +45,8 @@ class RestoreIT {
         var restored = shell.concord("backup", "restore", file, "--force");
 
         assertThat(restored.exitCode()).as(restored.err()).isZero();
-        for (var node : cluster.layout().nodes()) {
-            var client = SharedCluster.client(cluster, node.id(), TokenGroup.READER);
+        for (var endpoint : host.endpoints()) {
+            var client = new Client(endpoint, host.token(TokenGroup.READER));
             var range = Client.json(client.send("GET", RANGE + "&limit=1", null));
             assertThat(range.getInt("count")).isEqualTo(ENTRIES);
             assertThat(Client.text(client.get("restore/" + (ENTRIES - 1)))).isEqualTo("kept");

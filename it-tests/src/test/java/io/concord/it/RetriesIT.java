@@ -2,7 +2,6 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,24 +12,23 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests writes that are resent to any node with the same request ID: they happen once and get the same response each time. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class RetriesIT {
-    private final LocalCluster cluster;
+    private final Host host;
     private final Client n1;
     private final Client n2;
     private final Client n3;
 
-    RetriesIT(LocalCluster cluster) {
-        this.cluster = cluster;
-        n1 = SharedCluster.client(cluster, "n1", TokenGroup.WRITER);
-        n2 = SharedCluster.client(cluster, "n2", TokenGroup.WRITER);
-        n3 = SharedCluster.client(cluster, "n3", TokenGroup.WRITER);
+    RetriesIT(Host host) {
+        this.host = host;
+        n1 = host.client("n1", TokenGroup.WRITER);
+        n2 = host.client("n2", TokenGroup.WRITER);
+        n3 = host.client("n3", TokenGroup.WRITER);
     }
 
     @ParameterizedTest
@@ -110,8 +108,7 @@ class RetriesIT {
         var written = n1.put("retry/told", "x", "Idempotency-Key", "told-1");
 
         var found = n2.send("GET", "/v1/requests/told-1", null);
-        var other =
-                new Client(cluster.endpoint("n2"), cluster.tokens().mint("bob", TokenGroup.ADMIN, Duration.ofHours(1)));
+        var other = new Client(host.endpoint("n2"), host.token("bob", TokenGroup.ADMIN, Duration.ofHours(1)));
         var unknown = other.send("GET", "/v1/requests/told-1", null);
 
         var outcome = Client.json(found).getJsonObject("outcome");

@@ -2,92 +2,59 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the headers for browsers and caches that every response must have, including those of the container. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class SecurityHeadersIT {
-    private final LocalCluster cluster;
+    private final Client client;
 
-    SecurityHeadersIT(LocalCluster cluster) {
-        this.cluster = cluster;
+    SecurityHeadersIT(Host host) {
+        client = host.client("n1", TokenGroup.ADMIN);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "/v1/kv/absent",
+                "/v1/kv",
                 "/v1/cluster/status",
+                "/v1/watch",
                 "/v1/watch?from-revision=999999999",
+                "/v1/batch",
                 "/v1/nothing",
                 "/v1/kv/a%2Fb",
-                "/health/live",
-                "/health/nothing",
-                "/openapi",
-                "/openapi/ui/",
-                "/openapi/nothing",
-                "/metrics",
-                "/jwt/x",
+                "/v1/kv/%FF",
                 "/"
             })
     void every_response_has_the_security_headers(String path) throws IOException {
-        check(plain().send("GET", path, null));
-        check(https().send("GET", path, null));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"/v1/kv/absent", "/health/live", "/openapi/ui/", "/metrics"})
-    void strict_transport_security_is_sent_over_https_only(String path) throws IOException {
-        assertThat(Client.header(https().send("GET", path, null), "Strict-Transport-Security"))
-                .isEqualTo("max-age=31536000");
-        // RFC 6797 §7.2.
-        assertThat(plain().send("GET", path, null).headers().firstValue("Strict-Transport-Security"))
-                .isEmpty();
-    }
-
-    @Test
-    void the_openapi_page_runs_only_its_own_scripts_and_cannot_be_framed() throws IOException {
-        var page = plain().send("GET", "/openapi/ui/", null);
-
-        assertThat(Client.header(page, "Content-Security-Policy")).contains("default-src 'self'");
-        assertThat(Client.header(page, "X-Frame-Options")).isEqualTo("DENY");
+        check(client.send("GET", path, null));
+        check(new Client(client.endpoint(), null).send("GET", path, null));
     }
 
     /** An HTML value is data, not a page of the server. */
     @Test
     void a_value_of_type_html_cannot_run_scripts() throws IOException {
-        plain().put("page", "<script>alert(1)</script>", "Content-Type", "text/html");
+        client.put("page", "<script>alert(1)</script>", "Content-Type", "text/html");
 
-        var answer = plain().get("page");
+        var answer = client.get("page");
 
         assertThat(Client.header(answer, "Content-Type")).startsWith("text/html");
         assertThat(Client.header(answer, "Content-Security-Policy")).contains("default-src 'none'");
     }
 
-    private static void check(HttpResponse<byte[]> answer) {
+    static void check(HttpResponse<byte[]> answer) {
         assertThat(Client.header(answer, "X-Content-Type-Options")).isEqualTo("nosniff");
         assertThat(Client.header(answer, "Referrer-Policy")).isEqualTo("no-referrer");
         assertThat(Client.header(answer, "Content-Security-Policy")).contains("default-src '");
         assertThat(Client.header(answer, "Cache-Control")).containsPattern("no-store|no-cache");
+        assertThat(Client.header(answer, "Cross-Origin-Resource-Policy")).isEqualTo("same-origin");
         assertThat(answer.headers().firstValue("Server")).isEmpty();
         assertThat(answer.headers().firstValue("X-Powered-By")).isEmpty();
-    }
-
-    private Client plain() {
-        return SharedCluster.client(cluster, "n1", TokenGroup.ADMIN);
-    }
-
-    private Client https() {
-        return Client.overHttps(
-                cluster.layout().node("n1").httpsPort(),
-                cluster.tokens().mint("alice", TokenGroup.ADMIN, Duration.ofHours(1)));
     }
 }

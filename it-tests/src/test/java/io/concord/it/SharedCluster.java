@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 public final class SharedCluster implements ParameterResolver {
     /** Interval at which idle watches report progress. */
-    private static final String PROGRESS_MILLIS = "500";
+    static final String PROGRESS_MILLIS = "500";
 
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedCluster.class);
 
@@ -48,6 +48,11 @@ public final class SharedCluster implements ParameterResolver {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return running(context);
+    }
+
+    /** Returns the cluster, with all its nodes running. */
+    static LocalCluster running(ExtensionContext context) {
         var cluster = context.getRoot()
                 .getStore(NAMESPACE)
                 .computeIfAbsent("running", key -> Running.start(), Running.class)

@@ -27,11 +27,20 @@ public record Shell(Map<String, String> environment) {
 
     /** Returns a shell with these addresses and a token of the cluster. */
     public static Shell of(LocalCluster cluster, TokenGroup group, List<URI> endpoints) {
+        return of(Host.of(cluster), group, endpoints);
+    }
+
+    /** Returns a shell with all addresses and a token of the host. */
+    public static Shell of(Host host, TokenGroup group) {
+        return of(host, group, host.endpoints());
+    }
+
+    private static Shell of(Host host, TokenGroup group, List<URI> endpoints) {
         return new Shell(Map.of(
                 "CONCORD_ENDPOINTS",
                 endpoints.stream().map(URI::toString).collect(Collectors.joining(",")),
                 "CONCORD_TOKEN",
-                cluster.tokens().mint("operator", group, Duration.ofHours(1))));
+                host.token("operator", group, Duration.ofHours(1))));
     }
 
     /** The exit code and the output of a command. */

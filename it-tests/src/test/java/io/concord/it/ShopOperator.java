@@ -3,7 +3,6 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +23,8 @@ public final class ShopOperator implements AutoCloseable {
     private final Shell shell;
     private boolean isOn;
 
-    public ShopOperator(LocalCluster cluster) {
-        shell = Shell.of(cluster, TokenGroup.WRITER, cluster.endpoints());
+    public ShopOperator(Host host) {
+        shell = Shell.of(host, TokenGroup.WRITER);
     }
 
     /** Runs a command, which may take long on a busy machine. */

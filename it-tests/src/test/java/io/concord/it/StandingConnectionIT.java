@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
-import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
-import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
-import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
@@ -24,54 +20,62 @@ import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
-import io.concord.jcache.api.RefusedException;
+import io.concord.it.cache.LossyProxy;
 import io.concord.jcache.operation.Exceptions;
-import io.concord.jcache.settings.ClientSettings;
 import io.concord.jcache.transport.HttpStoreConnection;
 import io.concord.jcache.transport.Request;
-import io.concord.jcache.transport.StoreConnection;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Properties;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the client's standing connections to real nodes. Runs late, because it kills a node. */
-@Order(Integer.MAX_VALUE)
-@ExtendWith(SharedCluster.class)
-class StandingConnectionIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    /** Longer than the time after which the server closes a connection that is silent during a request. */
-    private static final Duration SILENCE = Duration.ofSeconds(45);
-
+/** Tests the client's standing connections. They pass a proxy that counts the handshakes. */
+@OnBothHosts
+class StandingConnectionIT extends StandingClients {
     private static final String LOCK = "/v1/locks/standing";
+    private static final int NEVER = Integer.MAX_VALUE;
 
-    private final LocalCluster cluster;
+    private final Map<String, LossyProxy> proxies = new HashMap<>();
 
-    @TempDir
-    private Path directory = Path.of("");
+    StandingConnectionIT(Host host) throws IOException {
+        super(host);
+        for (var node : List.of("n1", "n2")) {
+            proxies.put(node, LossyProxy.open(host.endpoint(node).getPort(), NEVER, 1));
+        }
+    }
 
-    StandingConnectionIT(LocalCluster cluster) {
-        this.cluster = cluster;
+    @AfterEach
+    void close() throws IOException {
+        for (var proxy : proxies.values()) {
+            proxy.close();
+        }
+    }
+
+    @Override
+    URI endpoint(String node) {
+        return URI.create(
+                "http://127.0.0.1:" + Objects.requireNonNull(proxies.get(node)).port());
+    }
+
+    @Override
+    double handshakes(String node) {
+        return Objects.requireNonNull(proxies.get(node)).upgrades();
     }
 
     @Test
@@ -189,9 +193,9 @@ class StandingConnectionIT {
     private WebSocket socket(WebSocket.Listener listener) {
         return HttpClient.newHttpClient()
                 .newWebSocketBuilder()
-                .header("Authorization", "Bearer " + cluster.tokens().mint("alice", TokenGroup.WRITER, TIMEOUT))
+                .header("Authorization", "Bearer " + host.token("alice", TokenGroup.WRITER, TIMEOUT))
                 .subprotocols(SingleRequest.SUBPROTOCOL)
-                .buildAsync(URI.create("ws://" + cluster.endpoint("n1").getAuthority() + Routes.CONNECTION), listener)
+                .buildAsync(URI.create("ws://" + host.endpoint("n1").getAuthority() + Routes.CONNECTION), listener)
                 .join();
     }
 
@@ -224,22 +228,6 @@ class StandingConnectionIT {
         }
     }
 
-    @Test
-    void a_revoked_token_is_refused_at_once() throws IOException {
-        var claims = cluster.tokens()
-                .claims("mallory", TokenGroup.WRITER, Duration.ofHours(1))
-                .with("jti", "standing");
-        try (var client = connected("n1", token(cluster.tokens().sign(claims)))) {
-            var revoked = SharedCluster.client(cluster, "n3", TokenGroup.ADMIN)
-                    .sendJson("POST", "/v1/tokens/revocations", "{\"tokenId\": \"standing\"}");
-            assertThat(revoked.statusCode()).isEqualTo(201);
-
-            assertThatThrownBy(() -> increment(client))
-                    .hasCauseInstanceOf(RefusedException.class)
-                    .hasMessageContaining("revoked");
-        }
-    }
-
     /** A node verifies Concord's own tokens itself, so the client can send a new one on its connection. */
     @Test
     void a_new_token_of_concord_is_used_on_the_same_connection() throws IOException {
@@ -255,42 +243,6 @@ class StandingConnectionIT {
     }
 
     @Test
-    void a_new_token_of_the_provider_opens_a_new_connection() throws IOException {
-        var file = minted("alice");
-        try (var client = connected("n1", file)) {
-            var handshakes = handshakes("n1");
-
-            Files.writeString(file, cluster.tokens().mint("bob", TokenGroup.WRITER, Duration.ofHours(1)));
-
-            await().atMost(TIMEOUT).until(() -> author(client).equals("bob"));
-            await().atMost(TIMEOUT).until(() -> {
-                assertThat(author(client)).isEqualTo("bob");
-                return handshakes("n1") > handshakes;
-            });
-        }
-    }
-
-    @Test
-    void after_a_node_was_killed_the_next_one_is_used_and_no_write_is_applied_twice() throws IOException {
-        var all = List.of("n1", "n2", "n3");
-        var leader = Clusters.leader(cluster, all, TIMEOUT);
-        var others = all.stream().filter(id -> !id.equals(leader)).toList();
-        try (var client = connected(leader, settings(all, minted("alice"), true))) {
-            var before = increment(client);
-
-            cluster.kill(leader);
-
-            for (int i = 1; i <= 200; i++) {
-                assertThat(increment(client)).isEqualTo(before + i);
-            }
-            await().atMost(TIMEOUT).until(() -> {
-                increment(client);
-                return standing(others.get(0)) + standing(others.get(1)) > 0;
-            });
-        }
-    }
-
-    @Test
     void a_client_opens_no_connection_if_the_setting_is_false() throws IOException {
         var before = handshakes("n2");
         try (var client = HttpStoreConnection.open(settings(List.of("n2"), minted("alice"), false), Exceptions::of)) {
@@ -302,105 +254,11 @@ class StandingConnectionIT {
         assertThat(handshakes("n2")).isEqualTo(before);
     }
 
-    @Test
-    @Tag("long")
-    void an_idle_connection_stays_open() throws IOException {
-        try (var client = connected("n1", minted("alice"))) {
-            var handshakes = handshakes("n1");
-
-            await().during(SILENCE).atMost(SILENCE.plus(TIMEOUT)).until(() -> standing("n1") > 0);
-
-            increment(client);
-            assertThat(handshakes("n1")).isEqualTo(handshakes);
-        }
-    }
-
-    /** Returns a client of one node whose connection stands. */
-    private HttpStoreConnection connected(String node, Path token) throws IOException {
-        return connected(node, settings(List.of(node), token, true));
-    }
-
-    private HttpStoreConnection connected(String node, ClientSettings settings) throws IOException {
-        var before = handshakes(node);
-        var client = HttpStoreConnection.open(settings, Exceptions::of);
-        await().atMost(TIMEOUT).until(() -> {
-            increment(client);
-            return handshakes(node) > before;
-        });
-        return client;
-    }
-
-    private ClientSettings settings(List<String> nodes, Path token, boolean standing) {
-        var properties = new Properties();
-        properties.setProperty(
-                "concord.client.endpoints",
-                nodes.stream().map(node -> cluster.endpoint(node).toString()).collect(Collectors.joining(",")));
-        properties.setProperty("concord.client.token-file", token.toString());
-        properties.setProperty("concord.client.standing-connection", Boolean.toString(standing));
-        // Longer than the failover from a killed leader takes on a busy machine.
-        properties.setProperty("concord.client.timeout-millis", "30000");
-        return ClientSettings.read(
-                ClientSettings.DEFAULT_URI, properties, getClass().getClassLoader());
-    }
-
-    private Path minted(String subject) throws IOException {
-        return token(cluster.tokens().mint(subject, TokenGroup.WRITER, Duration.ofHours(1)));
-    }
-
-    private Path token(String token) throws IOException {
-        return Files.writeString(Files.createTempFile(directory, "token", ""), token);
-    }
-
     /** Returns a token that Concord issues. */
     private String made(String name) throws IOException {
         var body = "{\"name\":\"" + name + "\",\"groups\":[\"concord-writer\"],\"lifetime\":\"1h\"}";
-        return Client.json(SharedCluster.client(cluster, "n1", TokenGroup.ADMIN).sendJson("POST", "/v1/tokens", body))
+        return Client.json(host.client("n1", TokenGroup.ADMIN).sendJson("POST", "/v1/tokens", body))
                 .getString("token");
-    }
-
-    /** Returns how many standing connections a node has opened since its start. */
-    private double handshakes(String node) throws IOException {
-        return scrape(node).samples("concord_requests_total").stream()
-                .filter(sample -> "connect".equals(sample.labels().get("operation"))
-                        && "ok".equals(sample.labels().get("result")))
-                .mapToDouble(Scrape.Sample::value)
-                .sum();
-    }
-
-    private double standing(String node) throws IOException {
-        return scrape(node).samples("concord_connections").get(0).value();
-    }
-
-    private Scrape scrape(String node) throws IOException {
-        var scrape = new Scrape();
-        scrape.add(Client.text(
-                SharedCluster.client(cluster, node, TokenGroup.READER).send("GET", "/metrics", null)));
-        return scrape;
-    }
-
-    private static EntryName name(String key) {
-        return new EntryName(Namespace.DEFAULT, new Key("standing/" + key));
-    }
-
-    private static DataOperation.Change put(EntryName at, byte[] value, Precondition precondition) {
-        return new DataOperation.Put(
-                at, Value.of(value, "application/octet-stream"), precondition, Expiry.never(), false);
-    }
-
-    private static long increment(StoreConnection client) {
-        var reply = client.write(new DataOperation.Increment(name("counter"), 1, 0, Expiry.never()));
-        return ((DataOutcome.Incremented) outcome(reply)).value();
-    }
-
-    /** Writes an entry and returns who the server says has written it. */
-    private static String author(StoreConnection client) {
-        increment(client);
-        var found = (DataOutcome.Found) outcome(client.read(new BatchOperation.Get(name("counter"), false)));
-        return found.entry().orElseThrow().author().subject();
-    }
-
-    private static Outcome outcome(CompletionStage<Reply> reply) {
-        return reply.toCompletableFuture().join().outcome();
     }
 
     /** Returns the outcome as text, or the message of the failure. */

@@ -2,7 +2,6 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -10,21 +9,20 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests tags of entries over HTTP, on all nodes. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class TagsIT {
     private final Client n1;
     private final Client n2;
     private final Client n3;
 
-    TagsIT(LocalCluster cluster) {
-        n1 = SharedCluster.client(cluster, "n1", TokenGroup.WRITER);
-        n2 = SharedCluster.client(cluster, "n2", TokenGroup.WRITER);
-        n3 = SharedCluster.client(cluster, "n3", TokenGroup.WRITER);
+    TagsIT(Host host) {
+        n1 = host.client("n1", TokenGroup.WRITER);
+        n2 = host.client("n2", TokenGroup.WRITER);
+        n3 = host.client("n3", TokenGroup.WRITER);
     }
 
     private static HttpResponse<byte[]> put(Client client, String target) throws IOException {

@@ -2,43 +2,37 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests transactions over HTTP: comparisons choose between then and else, and either all steps are executed or none. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class TransactionsIT {
-    private static final List<String> ALL = List.of("n1", "n2", "n3");
 
-    private final LocalCluster cluster;
+    private final Host host;
     private final Client n1;
     private final Client n2;
     private final Client n3;
 
-    TransactionsIT(LocalCluster cluster) {
-        this.cluster = cluster;
-        n1 = SharedCluster.client(cluster, "n1", TokenGroup.WRITER);
-        n2 = SharedCluster.client(cluster, "n2", TokenGroup.WRITER);
-        n3 = SharedCluster.client(cluster, "n3", TokenGroup.WRITER);
+    TransactionsIT(Host host) {
+        this.host = host;
+        n1 = host.client("n1", TokenGroup.WRITER);
+        n2 = host.client("n2", TokenGroup.WRITER);
+        n3 = host.client("n3", TokenGroup.WRITER);
     }
 
     @BeforeEach
@@ -228,7 +222,7 @@ class TransactionsIT {
                 + "'then':[{'op':'increment','key':'txn/n'},{'op':'get','key':'txn/n'}]}");
 
         var dry = n2.sendJson("POST", "/v1/txn?dry-run=true", body);
-        var reader = SharedCluster.client(cluster, "n3", TokenGroup.READER);
+        var reader = host.client("n3", TokenGroup.READER);
 
         assertThat(dry.statusCode()).isEqualTo(200);
         var outcomes = Client.json(dry).getJsonArray("outcomes");
@@ -329,47 +323,6 @@ class TransactionsIT {
 
         for (var refused : List.of(deep, longNumber, longOperand)) {
             assertThat(refused.statusCode()).as(Client.text(refused)).isEqualTo(400);
-        }
-    }
-
-    @Tag("long")
-    @Test
-    void transfers_never_change_the_sum_while_a_leader_is_killed() throws IOException {
-        try (var bank = Bank.open(cluster, ALL)) {
-            awaitTransfers(bank, 50);
-            var leader = Clusters.leader(cluster, ALL, Duration.ofSeconds(30));
-            cluster.kill(leader);
-            awaitTransfers(bank, bank.moved() + 50);
-            cluster.start(leader);
-            cluster.awaitReady(Clusters.START_TIMEOUT);
-            awaitTransfers(bank, bank.moved() + 50);
-            bank.finish();
-        }
-        for (var node : List.of(n1, n2, n3)) {
-            assertThat(Bank.sumOfRange(node)).isEqualTo(Bank.SUM);
-            assertThat(node.get("account/0").statusCode()).isEqualTo(200);
-        }
-    }
-
-    /** Reads the sum on all nodes until this many transfers have been made. */
-    private void awaitTransfers(Bank bank, int count) {
-        await().atMost(Duration.ofSeconds(60))
-                .ignoreException(IOException.class)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> {
-                    for (var node : List.of(n1, n2, n3)) {
-                        assertSum(node);
-                    }
-                    return bank.moved() >= count;
-                });
-    }
-
-    private static void assertSum(Client node) {
-        try {
-            assertThat(Bank.sumOfRange(node)).isEqualTo(Bank.SUM);
-            assertThat(Bank.sumOfTransaction(node)).isEqualTo(Bank.SUM);
-        } catch (IOException down) {
-            // The node is down. Only nodes that respond are checked.
         }
     }
 

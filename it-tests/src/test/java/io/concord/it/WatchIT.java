@@ -3,7 +3,6 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
@@ -24,23 +23,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests watches over HTTP, as Server-Sent Events and as binary frames. */
-@ExtendWith(SharedCluster.class)
+@OnBothHosts
 class WatchIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static LocalCluster cluster;
+    private final Host host;
 
-    @BeforeAll
-    static void start(LocalCluster shared) {
-        cluster = shared;
+    WatchIT(Host host) {
+        this.host = host;
     }
 
     @Test
@@ -194,8 +190,8 @@ class WatchIT {
 
     @Test
     void a_watch_ends_when_its_token_expires() throws IOException {
-        var token = cluster.tokens().mint("alice", TokenGroup.READER, Duration.ofSeconds(5));
-        try (var watch = Watch.start(new Client(cluster.endpoint("n3"), token), "/v1/watch")) {
+        var token = host.token("alice", TokenGroup.READER, Duration.ofSeconds(5));
+        try (var watch = Watch.start(new Client(host.endpoint("n3"), token), "/v1/watch")) {
             await().atMost(TIMEOUT).until(watch::hasEnded);
 
             var last = Objects.requireNonNull(watch.last());
@@ -216,7 +212,7 @@ class WatchIT {
         return Long.parseLong(Client.header(response, "Concord-Revision"));
     }
 
-    private static Client client(String id) {
-        return SharedCluster.client(cluster, id, TokenGroup.ADMIN);
+    private Client client(String id) {
+        return host.client(id, TokenGroup.ADMIN);
     }
 }

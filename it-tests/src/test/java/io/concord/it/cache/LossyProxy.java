@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,11 +20,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class LossyProxy implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 * 1024;
+    private static final String UPGRADE = "HTTP/1.1 101";
 
     private final InetSocketAddress behind;
     private final int oneIn;
     private final ServerSocket front;
     private final AtomicInteger lost = new AtomicInteger();
+    private final AtomicInteger upgrades = new AtomicInteger();
     private volatile boolean cut;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
@@ -69,6 +72,11 @@ public final class LossyProxy implements AutoCloseable {
     /** Returns the number of lost answers. */
     public int lost() {
         return lost.get();
+    }
+
+    /** Returns how many connections have become WebSockets. */
+    public int upgrades() {
+        return upgrades.get();
     }
 
     @Override
@@ -128,6 +136,9 @@ public final class LossyProxy implements AutoCloseable {
                 if (!gate.isOpen()) {
                     lost.incrementAndGet();
                     break;
+                }
+                if (new String(chunk, 0, Math.min(n, UPGRADE.length()), StandardCharsets.ISO_8859_1).equals(UPGRADE)) {
+                    upgrades.incrementAndGet();
                 }
                 out.write(chunk, 0, n);
             }

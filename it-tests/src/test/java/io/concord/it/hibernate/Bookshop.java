@@ -1,5 +1,6 @@
 package io.concord.it.hibernate;
 
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.it.OtherJvm;
 import java.io.IOException;
 import java.util.List;
@@ -13,6 +14,9 @@ import org.hibernate.cfg.Configuration;
  * statements that it needed.
  */
 final class Bookshop {
+    /** The address of a store in the JVM of the application. */
+    static final String STORE = "concord:mem:shop";
+
     private final SessionFactory sessions;
 
     private Bookshop(SessionFactory sessions) {
@@ -26,6 +30,10 @@ final class Bookshop {
     }
 
     private String answer(String line) {
+        if (line.equals("access")) {
+            var store = EmbeddedConcord.at(STORE);
+            return store.endpoint() + " " + store.token();
+        }
         var statistics = sessions.getStatistics();
         var before = statistics.getPrepareStatementCount();
         var answer = sessions.fromTransaction(session -> answer(session, line.split(" ", 3)));

@@ -2,11 +2,11 @@ package io.concord.it.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.it.BesideSharedCluster;
+import io.concord.it.EmbeddedHost;
 import io.concord.it.Examples;
 import io.concord.it.OtherJvm;
-import io.concord.it.SharedCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,31 +15,24 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.h2.tools.Server;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that two JVMs with Hibernate share one second-level cache, with the files that {@code docs/hibernate.md} shows. */
-@Tag("long")
-@ExtendWith(SharedCluster.class)
+/**
+ * Tests that two JVMs with Hibernate share one second-level cache, with the files that {@code docs/hibernate.md} shows. The first
+ * one starts the store by its address {@code concord:mem:shop}. The second one reaches it by HTTP, as a writer.
+ */
+@BesideSharedCluster
 class HibernateIT {
     private static final String DOCUMENT = "docs/hibernate.md";
-
-    private final LocalCluster cluster;
-
-    HibernateIT(LocalCluster cluster) {
-        this.cluster = cluster;
-    }
 
     @Test
     void two_jvms_share_cached_entities_and_queries_and_see_every_change(@TempDir Path files) throws Exception {
         configure(files);
         var database = database();
-        try (var first = start(files, database, "create");
-                var second = start(files, database, "none")) {
+        try (var first = start(files, database, "create", Map.of("CONCORD_ENDPOINTS", Bookshop.STORE));
+                var second = start(files, database, "none", accessToTheStoreOf(first))) {
             assertThat(first.execute("add 1 Dune")).startsWith("added");
             first.execute("read 1");
 
@@ -72,7 +65,15 @@ class HibernateIT {
                 documented.get(1).replaceAll("(?m)^concord.client.(endpoints|token-file)=.*\n", ""));
     }
 
-    private OtherJvm start(Path files, Server database, String schema) throws IOException {
+    private static Map<String, String> accessToTheStoreOf(OtherJvm jvm) throws IOException {
+        var access = jvm.execute("access").split(" ", 2);
+        var token = EmbeddedHost.createToken(
+                URI.create(access[0]), access[1], "shop", TokenGroup.WRITER, Duration.ofHours(1));
+        return Map.of("CONCORD_ENDPOINTS", access[0], "CONCORD_TOKEN", token);
+    }
+
+    private OtherJvm start(Path files, Server database, String schema, Map<String, String> environment)
+            throws IOException {
         return OtherJvm.start(
                 Bookshop.class,
                 files,
@@ -81,10 +82,6 @@ class HibernateIT {
                                 + "/mem:shop;DB_CLOSE_DELAY=-1",
                         "-Dhibernate.hbm2ddl.auto=" + schema,
                         "-Dhibernate.generate_statistics=true"),
-                Map.of(
-                        "CONCORD_ENDPOINTS",
-                        cluster.endpoints().stream().map(URI::toString).collect(Collectors.joining(",")),
-                        "CONCORD_TOKEN",
-                        cluster.tokens().mint("shop", TokenGroup.WRITER, Duration.ofHours(1))));
+                environment);
     }
 }

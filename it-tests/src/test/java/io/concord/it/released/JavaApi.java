@@ -25,20 +25,24 @@ import java.util.stream.Stream;
  */
 final class JavaApi {
     /** The package with the public API of each module. It includes all subpackages that are not {@link #INTERNAL}. */
-    private static final Map<String, String> MODULES = Map.of(
-            "concord-client", "io.concord",
-            "concord-config", "io.concord",
-            "concord-openfeature", "io.concord",
-            "concord-shedlock", "io.concord",
-            "concord-spring-adapter", "io.concord",
-            "concord-spring-boot-autoconfigure", "io.concord",
-            "concord-spring-cloud", "io.concord",
-            "concord-spring-integration", "io.concord",
-            "concord-spring-session", "io.concord",
-            "concord-server-war", "io.concord.server.events");
+    private static final Map<String, String> MODULES = Map.ofEntries(
+            Map.entry("concord-client", "io.concord"),
+            Map.entry("concord-config", "io.concord"),
+            Map.entry("concord-embedded", "io.concord.embedded"),
+            Map.entry("concord-openfeature", "io.concord"),
+            Map.entry("concord-shedlock", "io.concord"),
+            Map.entry("concord-spring-adapter", "io.concord"),
+            Map.entry("concord-spring-boot-autoconfigure", "io.concord"),
+            Map.entry("concord-spring-cloud", "io.concord"),
+            Map.entry("concord-spring-integration", "io.concord"),
+            Map.entry("concord-spring-session", "io.concord"),
+            Map.entry("concord-server-war", "io.concord.server.events"));
 
-    /** Packages whose classes are public only for the other packages of the client. */
+    /** Packages and classes that are public only for Concord's other packages, or for {@link java.util.ServiceLoader}. */
     private static final Set<String> INTERNAL = Set.of(
+            "io.concord.embedded.StoresOfThisJvm",
+            "io.concord.embedded.bridge",
+            "io.concord.embedded.node",
             "io.concord.jcache.codec",
             "io.concord.jcache.event",
             "io.concord.jcache.management",
@@ -46,6 +50,7 @@ final class JavaApi {
             "io.concord.jcache.operation",
             "io.concord.jcache.processor",
             "io.concord.jcache.settings",
+            "io.concord.jcache.spi",
             "io.concord.jcache.transport");
 
     /** Interfaces that users call but do not implement. They may get new methods. */
@@ -61,6 +66,7 @@ final class JavaApi {
             "io.concord.client.Semaphores",
             "io.concord.client.Services",
             "io.concord.client.Transaction",
+            "io.concord.embedded.Fault",
             "io.concord.jcache.api.ConcordCache",
             "io.concord.jcache.api.ConcordCaches",
             "io.concord.server.events.ClusterEvent");
@@ -74,7 +80,9 @@ final class JavaApi {
 
     static Stream<String> facts() {
         return ArchConfiguration.withThreadLocalScope(JavaApi::imported).stream()
-                .filter(type -> isPublic(type) && !INTERNAL.contains(type.getPackageName()))
+                .filter(type -> isPublic(type)
+                        && !INTERNAL.contains(type.getPackageName())
+                        && !INTERNAL.contains(type.getName()))
                 .flatMap(JavaApi::facts);
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import io.concord.it.cache.LossyProxy;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.spring.CacheSettings;
@@ -18,10 +18,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests applications whose cluster is unreachable at their start or while they run, for both values of {@link Fallback}. */
-@ExtendWith(SharedCluster.class)
+@OnEmbeddedHost
 class AbsentStoreIT {
     private static final int NEVER = Integer.MAX_VALUE;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -29,9 +28,9 @@ class AbsentStoreIT {
     private final LossyProxy way;
     private final Connection connection;
 
-    AbsentStoreIT(LocalCluster cluster) throws IOException {
-        way = LossyProxy.open(cluster.endpoints().get(0).getPort(), NEVER, 1);
-        connection = Connection.at(cluster, List.of(way.port())).withTimeout(Duration.ofSeconds(1));
+    AbsentStoreIT(Host host) throws IOException {
+        way = LossyProxy.open(host.endpoints().get(0).getPort(), NEVER, 1);
+        connection = Connection.at(host, List.of(way.port())).withTimeout(Duration.ofSeconds(1));
     }
 
     @AfterEach

@@ -2,8 +2,8 @@ package io.concord.it.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.Threads;
 import java.util.concurrent.TimeUnit;
@@ -12,10 +12,10 @@ import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.cache.jcache.JCacheCacheManager;
 
-/** Tests the caching annotations of Spring and of JSR-107 in applications on real servers. */
+/** Tests the caching annotations of Spring and of JSR-107 in applications on the embedded server. */
+@OnEmbeddedHost
 class AnnotationsIT {
 
     /** The tests for both cache managers: the adapter's and Spring's own for JCache. */
@@ -92,11 +92,10 @@ class AnnotationsIT {
     }
 
     @Nested
-    @ExtendWith(SharedCluster.class)
     class ByTheAdapter extends Annotations {
-        ByTheAdapter(LocalCluster cluster) {
+        ByTheAdapter(Host host) {
             super(Application.of(() -> {
-                var connection = Connection.to(cluster);
+                var connection = Connection.to(host);
                 return ConcordCacheManager.builder(connection.uri(), connection.properties())
                         .build();
             }));
@@ -122,11 +121,10 @@ class AnnotationsIT {
     }
 
     @Nested
-    @ExtendWith(SharedCluster.class)
     class ByJCache extends Annotations {
-        ByJCache(LocalCluster cluster) {
+        ByJCache(Host host) {
             super(Application.of(() -> {
-                var connection = Connection.to(cluster);
+                var connection = Connection.to(host);
                 var manager = Caching.getCachingProvider()
                         .getCacheManager(
                                 connection.uri(), AnnotationsIT.class.getClassLoader(), connection.properties());

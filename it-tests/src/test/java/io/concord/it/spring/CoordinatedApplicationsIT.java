@@ -3,11 +3,11 @@ package io.concord.it.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.client.Concord;
 import io.concord.client.Instance;
 import io.concord.client.Leader;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import io.concord.spring.cloud.ConcordDiscoveryClient;
 import io.concord.spring.cloud.ConcordRegistration;
 import io.concord.spring.cloud.ConcordServiceRegistry;
@@ -19,14 +19,13 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 import org.springframework.integration.leader.event.OnRevokedEvent;
 
-/** Tests leader events of Spring Integration and services of Spring Cloud, for two applications on a running cluster. */
-@ExtendWith(SharedCluster.class)
+/** Tests leader events of Spring Integration and services of Spring Cloud, for two applications on the embedded server. */
+@OnEmbeddedHost
 class CoordinatedApplicationsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -36,9 +35,9 @@ class CoordinatedApplicationsIT {
     /** New for each test, so that tests do not see each other's elections and services. */
     private final String name = "it-" + UUID.randomUUID();
 
-    CoordinatedApplicationsIT(LocalCluster cluster) {
-        one = Connection.to(cluster).connect();
-        other = Connection.to(cluster).connect();
+    CoordinatedApplicationsIT(Host host) {
+        one = Connection.to(host).connect();
+        other = Connection.to(host).connect();
     }
 
     @AfterEach

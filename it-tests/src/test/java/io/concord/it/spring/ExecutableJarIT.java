@@ -2,29 +2,28 @@ package io.concord.it.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.it.Clusters;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import io.concord.it.Shell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests a cached future in an executable jar of Spring Boot. With more than two processors, it completes in the common pool, whose
  * class loader does not see the application.
  */
-@ExtendWith(SharedCluster.class)
+@OnEmbeddedHost
 class ExecutableJarIT {
     private static final Path SAMPLE = Clusters.projectHome().resolve("spring-sample/target");
 
-    private final LocalCluster cluster;
+    private final Host host;
 
-    ExecutableJarIT(LocalCluster cluster) {
-        this.cluster = cluster;
+    ExecutableJarIT(Host host) {
+        this.host = host;
     }
 
     @Test
@@ -49,9 +48,7 @@ class ExecutableJarIT {
                         "org.springframework.boot.loader.launch.PropertiesLauncher",
                         "--concord.client.timeout-millis=30000"))
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment()
-                .putAll(Shell.of(cluster, TokenGroup.WRITER, cluster.endpoints())
-                        .environment());
+        builder.environment().putAll(Shell.of(host, TokenGroup.WRITER).environment());
         var process = builder.start();
         try (var output = process.inputReader(StandardCharsets.UTF_8)) {
             return output.lines().reduce("", (before, last) -> last);

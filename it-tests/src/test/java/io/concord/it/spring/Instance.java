@@ -2,7 +2,7 @@ package io.concord.it.spring;
 
 import static java.util.Objects.requireNonNull;
 
-import io.concord.cli.dev.cluster.LocalCluster;
+import io.concord.it.Host;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,23 +42,23 @@ final class Instance implements AutoCloseable {
     }
 
     /** Starts the application of {@code docs/spring.md} with further arguments. */
-    static Instance start(LocalCluster cluster, String... arguments) throws IOException {
+    static Instance start(Host host, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 "-jar",
                 HOME.resolve("spring-sample/target/concord-spring-sample.jar").toString()));
         command.addAll(List.of(arguments));
-        return start(cluster, command);
+        return start(host, command);
     }
 
     /** Starts the application of {@code docs/sessions.md}. Its user is {@code alice} with the password {@code secret}. */
-    static Instance withSessions(LocalCluster cluster) throws IOException {
+    static Instance withSessions(Host host) throws IOException {
         var built = HOME.resolve("concord-spring-session/target");
         var classPath = List.of(
                 built.resolve("test-classes").toString(),
                 built.resolve("classes").toString(),
                 Files.readString(built.resolve("shop.classpath")).strip());
         return start(
-                cluster,
+                host,
                 List.of(
                         "-cp",
                         String.join(File.pathSeparator, classPath),
@@ -71,7 +71,7 @@ final class Instance implements AutoCloseable {
      * Starts an application without waiting for it. It finds the cluster by the variables that {@code bin/concord dev env}
      * prints.
      */
-    private static Instance start(LocalCluster cluster, List<String> application) throws IOException {
+    private static Instance start(Host host, List<String> application) throws IOException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
@@ -81,13 +81,13 @@ final class Instance implements AutoCloseable {
                 List.of("--server.address=127.0.0.1", "--server.port=0", "--concord.client.timeout-millis=30000"));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(key -> key.startsWith("CONCORD_") || key.startsWith("JAVA_"));
-        builder.environment().put("CONCORD_ENDPOINTS", String.join(",", endpoints(cluster)));
-        builder.environment().put("CONCORD_TOKEN", Connection.token(cluster));
+        builder.environment().put("CONCORD_ENDPOINTS", String.join(",", endpoints(host)));
+        builder.environment().put("CONCORD_TOKEN", Connection.token(host));
         return new Instance(builder.start());
     }
 
-    private static List<String> endpoints(LocalCluster cluster) {
-        return cluster.endpoints().stream().map(URI::toString).toList();
+    private static List<String> endpoints(Host host) {
+        return host.endpoints().stream().map(URI::toString).toList();
     }
 
     private void read() {

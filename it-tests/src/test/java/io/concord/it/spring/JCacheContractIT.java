@@ -1,7 +1,7 @@
 package io.concord.it.spring;
 
-import io.concord.cli.dev.cluster.LocalCluster;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import io.concord.spring.CacheContract;
 import java.util.Objects;
 import javax.cache.CacheManager;
@@ -9,20 +9,19 @@ import javax.cache.Caching;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.cache.Cache;
 import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.jcache.JCacheCacheManager;
 
-/** Runs the contract tests on real servers for Spring's own JCache cache manager, without the adapter. */
-@ExtendWith(SharedCluster.class)
+/** Runs the contract tests on the embedded server for Spring's own JCache cache manager, without the adapter. */
+@OnEmbeddedHost
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JCacheContractIT extends CacheContract {
     private final CacheManager jcache;
     private final JCacheCacheManager manager;
 
-    JCacheContractIT(LocalCluster cluster) {
-        var connection = Connection.to(cluster);
+    JCacheContractIT(Host host) {
+        var connection = Connection.to(host);
         jcache = Caching.getCachingProvider()
                 .getCacheManager(connection.uri(), getClass().getClassLoader(), connection.properties());
         jcache.createCache(CACHE_NAME, new MutableConfiguration<>());

@@ -2,8 +2,8 @@ package io.concord.it.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -11,32 +11,26 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests the application of {@code docs/sessions.md}, with Spring Security and two instances. The last test leaves one of them.
  */
-@ExtendWith(SharedCluster.class)
+@OnEmbeddedHost
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LoginIT {
-    private final LocalCluster cluster;
     private final Instance one;
     private final Instance other;
 
-    LoginIT(LocalCluster cluster) throws IOException {
-        this.cluster = cluster;
-        one = Instance.withSessions(cluster);
-        other = Instance.withSessions(cluster);
+    LoginIT(Host host) throws IOException {
+        one = Instance.withSessions(host);
+        other = Instance.withSessions(host);
     }
 
     @AfterAll
     void stop() {
         one.close();
         other.close();
-        try (var concord = Connection.to(cluster).connect()) {
-            concord.entries().deleteAll("sessions/");
-        }
     }
 
     @Test

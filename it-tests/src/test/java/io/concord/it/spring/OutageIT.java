@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.it.Clusters;
 import io.concord.it.ConfiguredApplication;
+import io.concord.it.Host;
 import io.concord.it.OtherJvm;
 import io.concord.it.SharedCluster;
 import io.concord.it.ShopOperator;
@@ -39,9 +40,9 @@ class OutageIT {
         /** @param copies the directory for the last copies of the configuration */
         static Instances start(LocalCluster cluster, Path copies) throws IOException {
             return new Instances(
-                    ConfiguredApplication.start(cluster, copies.resolve("configured")),
-                    Instance.start(cluster, "--concord.config.copy=" + copies.resolve("sample")),
-                    Instance.withSessions(cluster));
+                    ConfiguredApplication.start(Host.of(cluster), copies.resolve("configured")),
+                    Instance.start(Host.of(cluster), "--concord.config.copy=" + copies.resolve("sample")),
+                    Instance.withSessions(Host.of(cluster)));
         }
 
         String greeting() throws IOException {
@@ -74,7 +75,7 @@ class OutageIT {
     void applications_keep_their_values_start_with_the_last_ones_and_then_follow_changes(@TempDir Path copies)
             throws Exception {
         var alice = new Browser();
-        try (var operator = new ShopOperator(cluster)) {
+        try (var operator = new ShopOperator(Host.of(cluster))) {
             var values = List.of(operator.greet("hello"), operator.switchFlag(), "hello");
             try (var one = Instances.start(cluster, copies)) {
                 assertThat(one.values()).isEqualTo(values);

@@ -2,28 +2,27 @@ package io.concord.it.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cli.dev.cluster.LocalCluster;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import io.concord.it.ShopOperator;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests two instances of the manual's sample application on one cluster. */
-@ExtendWith(SharedCluster.class)
+/** Tests two instances of the manual's sample application on one store. */
+@OnEmbeddedHost
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SampleIT {
     private final Instance one;
     private final Instance other;
-    private final LocalCluster cluster;
+    private final Host host;
 
-    SampleIT(LocalCluster cluster) throws IOException {
-        this.cluster = cluster;
-        one = Instance.start(cluster);
-        other = Instance.start(cluster);
+    SampleIT(Host host) throws IOException {
+        this.host = host;
+        one = Instance.start(host);
+        other = Instance.start(host);
     }
 
     @AfterAll
@@ -51,7 +50,7 @@ class SampleIT {
     @Test
     void both_instances_follow_a_change_of_their_configuration_within_a_second() throws Exception {
         assertThat(one.get("/greeting")).isEqualTo("hello");
-        try (var operator = new ShopOperator(cluster)) {
+        try (var operator = new ShopOperator(host)) {
             operator.requireGreetingFollowed(List.of(() -> one.get("/greeting"), () -> other.get("/greeting")));
         }
     }

@@ -3,29 +3,23 @@ package io.concord.it.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.concord.cli.dev.cluster.LocalCluster;
-import io.concord.it.Clusters;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import io.concord.spring.ConcordCacheManager;
-import java.time.Duration;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests applications that share a cache, also when the leader dies while one of them computes a value. */
-@ExtendWith(SharedCluster.class)
-@Tag("long")
+/** Tests applications that share a cache. */
+@OnEmbeddedHost
 class SharedBySpringIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final LocalCluster cluster;
+    private final Host host;
     private final Supplier<ConcordCacheManager> manager;
 
-    SharedBySpringIT(LocalCluster cluster) {
-        this.cluster = cluster;
+    SharedBySpringIT(Host host) {
+        this.host = host;
         manager = () -> {
-            var connection = Connection.to(cluster);
+            var connection = Connection.to(host);
             return ConcordCacheManager.builder(connection.uri(), connection.properties())
                     .build();
         };
@@ -34,7 +28,7 @@ class SharedBySpringIT {
     @Test
     void two_jvms_share_a_cache() throws Exception {
         try (var application = Application.of(manager);
-                var other = OtherApplication.start(Connection.to(cluster), Connection.token(cluster))) {
+                var other = OtherApplication.start(Connection.to(host), Connection.token(host))) {
             var library = application.library();
             library.forgetAll();
 
@@ -48,34 +42,6 @@ class SharedBySpringIT {
             assertThat(other.execute("forget 7")).startsWith("forgotten");
             assertThat(library.title(7)).isEqualTo("title of 7");
             assertThat(library.asked()).isEqualTo(1);
-        }
-    }
-
-    @Test
-    void the_death_of_the_leader_during_a_computation_loses_neither_result_nor_entry() {
-        var ids = cluster.layout().nodes().stream().map(node -> node.id()).toList();
-        var leader = Clusters.leader(cluster, ids, TIMEOUT);
-        Supplier<Library> deadly = () -> new Library() {
-            @Override
-            protected void think() {
-                if (cluster.isRunning(leader)) {
-                    cluster.kill(leader);
-                }
-            }
-        };
-        try (var application = Application.of(manager, deadly);
-                var other = Application.of(manager)) {
-            application.library().forgetAll();
-
-            assertThat(application.library().title(7)).isEqualTo("title of 7");
-
-            assertThat(cluster.isRunning(leader)).isFalse();
-            assertThat(other.library().titleOnce(7)).isEqualTo("title of 7");
-            assertThat(application.library().title(7)).isEqualTo("title of 7");
-            assertThat(other.library().asked() + application.library().asked()).isEqualTo(1);
-        } finally {
-            cluster.start(leader);
-            cluster.awaitReady(Clusters.START_TIMEOUT);
         }
     }
 

@@ -1,38 +1,35 @@
 package io.concord.it.spring;
 
-import io.concord.cli.dev.cluster.LocalCluster;
-import io.concord.it.SharedCluster;
+import io.concord.it.Host;
+import io.concord.it.OnEmbeddedHost;
 import io.concord.shedlock.LockProviderContract;
 import io.concord.spring.integration.LockRegistryContract;
 import io.concord.spring.session.SessionContract;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the contract tests for Spring Session, Spring Integration and ShedLock on a running cluster. */
+/** Runs the contract tests for Spring Session, Spring Integration and ShedLock on the embedded server. */
 @Tag("long")
+@OnEmbeddedHost
 class SpringContractsIT {
     @Nested
-    @ExtendWith(SharedCluster.class)
     class Sessions extends SessionContract {
-        Sessions(LocalCluster cluster) {
-            super(Connection.to(cluster).connect(), Connection.to(cluster).connect());
+        Sessions(Host host) {
+            super(Connection.to(host).connect(), Connection.to(host).connect());
         }
     }
 
     @Nested
-    @ExtendWith(SharedCluster.class)
     class LockRegistry extends LockRegistryContract {
-        LockRegistry(LocalCluster cluster) {
-            super(Connection.to(cluster).connect(), Connection.to(cluster).connect());
+        LockRegistry(Host host) {
+            super(Connection.to(host).connect(), Connection.to(host).connect());
         }
     }
 
     @Nested
-    @ExtendWith(SharedCluster.class)
     class ShedLock extends LockProviderContract {
-        ShedLock(LocalCluster cluster) {
-            super(Connection.to(cluster).connect(), Connection.to(cluster).connect());
+        ShedLock(Host host) {
+            super(Connection.to(host).connect(), Connection.to(host).connect());
         }
     }
 }
