@@ -29,22 +29,9 @@
       <version>${shedlock.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- A cluster in memory and its state machine. -->
     <dependency>
       <groupId>io.concord</groupId>
-      <artifactId>concord-client</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.concord</groupId>
-      <artifactId>concord-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Exceptions that the cluster in memory uses. -->
-    <dependency>
-      <groupId>javax.cache</groupId>
-      <artifactId>cache-api</artifactId>
+      <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -22,22 +22,9 @@
       <artifactId>spring-integration-core</artifactId>
       <version>${spring-integration.version}</version>
     </dependency>
-    <!-- A cluster in memory and its state machine. -->
     <dependency>
       <groupId>io.concord</groupId>
-      <artifactId>concord-client</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.concord</groupId>
-      <artifactId>concord-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Exceptions that the cluster in memory uses. -->
-    <dependency>
-      <groupId>javax.cache</groupId>
-      <artifactId>cache-api</artifactId>
+      <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -48,6 +48,14 @@ public abstract class LockProviderContract {
         this.rival = new ConcordLockProvider(other);
     }
 
+    /** Returns a time to live that a test can wait for, or {@link #skip}. */
+    protected Duration shortTime() {
+        return SHORT;
+    }
+
+    /** Moves the time of the store ahead if that is possible. Otherwise the test waits for the result. */
+    protected void skip(Duration time) {}
+
     @AfterEach
     void close() {
         concord.close();
@@ -101,7 +109,9 @@ public abstract class LockProviderContract {
 
     @Test
     void a_lock_ends_after_its_longest_time() {
-        locked(SHORT, Duration.ZERO);
+        locked(shortTime(), Duration.ZERO);
+
+        skip(shortTime());
 
         await().atMost(TIMEOUT).until(this::isFree);
     }
@@ -118,11 +128,12 @@ public abstract class LockProviderContract {
 
     @Test
     void an_extended_lock_outlives_its_first_time() {
-        var lock = locked(SHORT, Duration.ZERO);
-        var probe = provider.lock(task(name + "-probe", SHORT.multipliedBy(2), Duration.ZERO));
+        var lock = locked(shortTime(), Duration.ZERO);
+        var probe = provider.lock(task(name + "-probe", shortTime().multipliedBy(2), Duration.ZERO));
         assertThat(probe).isPresent();
 
         var extended = extended(extended(lock, Duration.ZERO), Duration.ZERO);
+        skip(shortTime().multipliedBy(2));
 
         // By then, the first time of the lock is over, too.
         await().atMost(TIMEOUT)
@@ -146,7 +157,8 @@ public abstract class LockProviderContract {
 
     @Test
     void a_lock_that_has_ended_cannot_be_extended() {
-        var lock = locked(SHORT, Duration.ZERO);
+        var lock = locked(shortTime(), Duration.ZERO);
+        skip(shortTime());
         await().atMost(TIMEOUT).until(this::isFree);
 
         assertThat(lock.extend(LONG, Duration.ZERO)).isEmpty();

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.client.Concord;
 import io.concord.client.Leader;
-import io.concord.client.MemoryCluster;
-import java.io.IOException;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,20 +22,19 @@ import org.springframework.integration.leader.event.AbstractLeaderEvent;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 import org.springframework.integration.leader.event.OnRevokedEvent;
 
+@ConcordTest
 class ConcordLeaderInitiatorTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final MemoryCluster cluster;
     private final Concord concord;
     private final Instance one;
     private final Instance other;
 
-    ConcordLeaderInitiatorTest() throws IOException {
-        cluster = new MemoryCluster();
-        concord = cluster.connect();
-        one = new Instance(cluster.connect(), "one");
+    ConcordLeaderInitiatorTest(EmbeddedConcord store) {
+        concord = store.client().timeout(TIMEOUT).connect();
+        one = new Instance(store.client().timeout(TIMEOUT).connect(), "one");
         await().atMost(TIMEOUT).until(one::isLeader);
-        other = new Instance(cluster.connect(), "other");
+        other = new Instance(store.client().timeout(TIMEOUT).connect(), "other");
     }
 
     /** An application whose listener records the leader events. */
@@ -70,7 +69,6 @@ class ConcordLeaderInitiatorTest {
         one.context.close();
         other.context.close();
         concord.close();
-        cluster.close();
     }
 
     @Test

@@ -1,27 +1,30 @@
 package io.concord.spring.integration;
 
-import io.concord.client.MemoryCluster;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import org.junit.jupiter.api.AfterAll;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import java.time.Duration;
 
+@ConcordTest
 class ConcordLockRegistryTest extends LockRegistryContract {
-    private static final MemoryCluster CLUSTER = start();
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    ConcordLockRegistryTest() {
-        super(CLUSTER.connect(), CLUSTER.connect());
+    private final EmbeddedConcord store;
+
+    ConcordLockRegistryTest(EmbeddedConcord store) {
+        super(
+                store.client().timeout(TIMEOUT).connect(),
+                store.client().timeout(TIMEOUT).connect());
+        this.store = store;
     }
 
-    private static MemoryCluster start() {
-        try {
-            return new MemoryCluster();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    @Override
+    protected Duration shortTime() {
+        return Duration.ofMinutes(1);
     }
 
-    @AfterAll
-    static void stop() {
-        CLUSTER.close();
+    @Override
+    protected Duration skip(Duration time) {
+        store.advance(time);
+        return Duration.ZERO;
     }
 }

@@ -50,6 +50,16 @@ public abstract class LockRegistryContract {
         this.rival = new ConcordLockRegistry(other, prefix);
     }
 
+    /** Returns a time to live that a test can wait for, or {@link #skip}. */
+    protected Duration shortTime() {
+        return SHORT;
+    }
+
+    /** Moves the time of the store ahead if that is possible. Returns the time that the test must still wait. */
+    protected Duration skip(Duration time) {
+        return time;
+    }
+
     @AfterEach
     void close() {
         thread.shutdownNow();
@@ -187,7 +197,9 @@ public abstract class LockRegistryContract {
     @Test
     void a_lock_with_a_time_to_live_expires_and_unlock_then_throws() throws Exception {
         var lock = registry.obtain("orders");
-        lock.lock(SHORT);
+        lock.lock(shortTime());
+
+        skip(shortTime());
 
         assertThat(rival.obtain("orders").tryLock(TIMEOUT, TIMEOUT)).isTrue();
 
@@ -198,7 +210,8 @@ public abstract class LockRegistryContract {
     @Test
     void the_thread_that_has_lost_a_lock_gets_it_again_only_when_it_is_free() throws Exception {
         var lock = registry.obtain("orders");
-        assertThat(lock.tryLock(Duration.ZERO, SHORT)).isTrue();
+        assertThat(lock.tryLock(Duration.ZERO, shortTime())).isTrue();
+        skip(shortTime());
         var next = rival.obtain("orders");
         assertThat(next.tryLock(TIMEOUT, TIMEOUT)).isTrue();
 
@@ -213,11 +226,11 @@ public abstract class LockRegistryContract {
     @Test
     void a_renewed_lock_outlives_its_first_time_to_live() throws Exception {
         var lock = registry.obtain("orders");
-        lock.lock(SHORT);
-        registry.renewLock("orders", TIMEOUT);
+        lock.lock(shortTime());
+        registry.renewLock("orders", shortTime().multipliedBy(30));
         registry.renewLock("orders");
 
-        assertThat(rival.obtain("orders").tryLock(SHORT.multipliedBy(2), TIMEOUT))
+        assertThat(rival.obtain("orders").tryLock(skip(shortTime().multipliedBy(2)), TIMEOUT))
                 .isFalse();
 
         lock.unlock();

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,28 +22,27 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Leases, locks and semaphores. */
+@ConcordTest
 class LocksTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration SHORT = Duration.ofSeconds(3);
+    private static final Duration TTL = Duration.ofMinutes(30);
 
-    private final MemoryCluster cluster;
+    private final EmbeddedConcord store;
     private final Concord concord;
     private final Concord other;
     private final Locks locks;
 
-    LocksTest() throws IOException {
-        cluster = new MemoryCluster();
-        concord = cluster.connect();
-        other = cluster.connect();
-        locks = concord.locks();
+    LocksTest(EmbeddedConcord store) {
+        this.store = store;
+        this.concord = store.connect();
+        this.other = store.connect();
+        this.locks = concord.locks();
     }
 
     @AfterEach
     void close() {
-        cluster.setUnavailable(false);
         concord.close();
         other.close();
-        cluster.close();
     }
 
     @Test
@@ -66,7 +70,7 @@ class LocksTest {
         var lock = locks.acquire("nightly", Duration.ZERO);
         var guarded = lock.guard(concord.entries());
 
-        assertThat(guarded.put("report", "one", Ttl.of(TIMEOUT), Tags.of("a"))).isPositive();
+        assertThat(guarded.put("report", "one", Ttl.of(TTL), Tags.of("a"))).isPositive();
         assertThat(guarded.putIfAbsent("report", "two")).isFalse();
         assertThat(guarded.increment("count", 2)).isEqualTo(2);
         assertThat(guarded.touch("count", Ttl.never())).isTrue();
@@ -113,7 +117,7 @@ class LocksTest {
     @Test
     void a_repeated_request_for_a_lock_with_a_time_to_live_is_the_same_request() {
         var lock = locks.acquire("nightly", Duration.ZERO);
-        var withdrawn = other.locks().with(Ttl.of(TIMEOUT)).acquireAsync("nightly", TIMEOUT);
+        var withdrawn = other.locks().with(Ttl.of(TTL)).acquireAsync("nightly", TIMEOUT);
         await().atMost(TIMEOUT).until(() -> queue() == 2);
 
         withdrawn.cancel(true);
@@ -128,16 +132,19 @@ class LocksTest {
 
     @Test
     void a_holder_without_a_connection_is_notified_before_another_caller_gets_the_lock() {
-        var lease = concord.leases().grant(SHORT);
+        var lease = concord.leases().grant(TTL);
         var lock = locks.with(Ttl.of(lease)).acquire("nightly", Duration.ZERO);
         assertThat(lock.isHeld()).isTrue();
 
-        cluster.setUnavailable(true);
+        var fault = store.cutOff(concord);
+        store.advance(TTL.multipliedBy(3).dividedBy(4));
 
         assertThat(lock.lost()).succeedsWithin(TIMEOUT);
         assertThat(lease.lost()).succeedsWithin(TIMEOUT);
         assertThat(lock.isHeld()).isFalse();
-        cluster.setUnavailable(false);
+        assertThat(other.locks().tryAcquire("nightly")).isEmpty();
+        store.advance(TTL.dividedBy(4));
+        fault.close();
         assertThat(other.locks().acquire("nightly", TIMEOUT).token()).isGreaterThan(lock.token());
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> locks.with(Ttl.of(lease)).acquire("nightly", Duration.ZERO))
@@ -146,7 +153,8 @@ class LocksTest {
 
     @Test
     void a_holder_is_notified_when_another_caller_releases_its_lock() {
-        var lease = concord.leases().grant(SHORT);
+        // The holder finds out with its next renewal, so the time to live is short.
+        var lease = concord.leases().grant(Duration.ofSeconds(3));
         var lock = locks.with(Ttl.of(lease)).acquire("nightly", Duration.ZERO);
 
         other.entries().deleteAll("locks/nightly/");
@@ -158,7 +166,7 @@ class LocksTest {
 
     @Test
     void entries_of_a_lease_are_deleted_when_it_is_closed() {
-        var lease = concord.leases().grant(TIMEOUT);
+        var lease = concord.leases().grant(TTL);
         concord.entries().put("node/7", "up", Ttl.of(lease));
 
         lease.close();
@@ -170,20 +178,22 @@ class LocksTest {
 
     @Test
     void a_lock_with_a_time_to_live_expires_unless_it_is_extended() {
-        var lock = locks.with(Ttl.of(SHORT)).acquire("nightly", Duration.ZERO);
-        assertThat(lock.remaining()).isBetween(Duration.ofNanos(1), SHORT);
-        lock.extend(TIMEOUT);
-        assertThat(lock.remaining()).isGreaterThan(SHORT);
-        lock.extend(Duration.ofMillis(100));
+        var lock = locks.with(Ttl.of(TTL)).acquire("nightly", Duration.ZERO);
+        assertThat(lock.remaining()).isBetween(Duration.ofNanos(1), TTL);
+        lock.extend(TTL.multipliedBy(2));
+        assertThat(lock.remaining()).isGreaterThan(TTL);
+        lock.extend(Duration.ofMinutes(1));
+
+        store.advance(Duration.ofMinutes(1));
 
         assertThat(lock.lost()).succeedsWithin(TIMEOUT);
 
         other.locks().acquire("nightly", TIMEOUT);
         assertThatExceptionOfType(RefusedException.class)
-                .isThrownBy(() -> lock.extend(SHORT))
+                .isThrownBy(() -> lock.extend(TTL))
                 .satisfies(refused -> assertThat(refused.code()).isEqualTo("lock-lost"));
         assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(() -> locks.acquire("own", Duration.ZERO).extend(SHORT));
+                .isThrownBy(() -> locks.acquire("own", Duration.ZERO).extend(TTL));
     }
 
     @Test
@@ -204,7 +214,7 @@ class LocksTest {
     @Test
     void a_closed_client_does_not_get_a_lock_with_a_time_to_live_for_which_it_waited() {
         var lock = other.locks().acquire("nightly", Duration.ZERO);
-        var waiting = locks.with(Ttl.of(TIMEOUT)).acquireAsync("nightly", TIMEOUT);
+        var waiting = locks.with(Ttl.of(TTL)).acquireAsync("nightly", TIMEOUT);
         await().atMost(TIMEOUT).until(() -> queue() == 2);
 
         concord.close();
@@ -217,18 +227,38 @@ class LocksTest {
     @Test
     void a_free_lock_is_acquired_at_once_although_the_lease_of_the_client_has_ended() {
         locks.acquire("nightly", Duration.ZERO).close();
-        cluster.revokeLeases();
+        assertThat(leases()).hasSize(1).allSatisfy(id -> send("DELETE", "/v1/leases/" + id));
+        assertThat(leases()).isEmpty();
 
         assertThat(locks.tryAcquire("nightly")).isPresent();
     }
 
     @Test
     void a_lease_ends_if_its_caller_does_not_wait_for_it() {
-        concord.leases().grantAsync(TIMEOUT).cancel(true);
+        concord.leases().grantAsync(TTL).cancel(true);
         // The client sends its operations in order, so the cluster has granted the first lease, too.
-        concord.leases().grant(TIMEOUT);
+        concord.leases().grant(TTL);
 
-        await().atMost(SHORT).until(() -> cluster.leases().size() == 1);
+        await().atMost(TIMEOUT).until(() -> leases().size() == 1);
+    }
+
+    private List<Long> leases() {
+        return Json.parse(send("GET", "/v1/leases")).get("leases").elements().stream()
+                .map(lease -> lease.get("id").number())
+                .toList();
+    }
+
+    /** Sends a request of an operator. The clients are not told about it. */
+    private String send(String method, String path) {
+        var request = HttpRequest.newBuilder(URI.create(store.endpoint() + path))
+                .header("Authorization", "Bearer " + store.token())
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        var answer = HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join();
+        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 299);
+        return answer.body();
     }
 
     @Test

@@ -3,7 +3,8 @@ package io.concord.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,24 +15,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Candidates, their observers, and the instances of services. */
+@ConcordTest
 class ElectionsAndServicesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final MemoryCluster cluster;
+    private final EmbeddedConcord store;
     private final Concord concord;
     private final Concord other;
 
-    ElectionsAndServicesTest() throws IOException {
-        cluster = new MemoryCluster();
-        concord = cluster.connect();
-        other = cluster.connect();
+    ElectionsAndServicesTest(EmbeddedConcord store) {
+        this.store = store;
+        this.concord = store.connect();
+        this.other = store.connect();
     }
 
     @AfterEach
     void close() {
         concord.close();
         other.close();
-        cluster.close();
     }
 
     @Test
@@ -61,13 +62,15 @@ class ElectionsAndServicesTest {
             led.add(leadership);
             if (led.size() == 1) {
                 try {
-                    ((Holding) leadership).lose();
                     interrupted.await();
                 } catch (InterruptedException e) {
                     interrupted.countDown();
                 }
             }
         });
+        await().atMost(TIMEOUT).until(() -> led.size() == 1);
+
+        store.revokeLeadership("scheduler");
 
         await().atMost(TIMEOUT).until(() -> led.size() == 2);
         assertThat(interrupted.getCount()).isZero();
@@ -116,8 +119,8 @@ class ElectionsAndServicesTest {
         await().atMost(TIMEOUT).until(() -> other.services().instances("cart").equals(List.of(instance, second)));
         registration.close();
         await().atMost(TIMEOUT).until(() -> other.services().instances("cart").equals(List.of(second)));
-        cluster.setUnavailable(true);
+        var fault = store.cutOff(other);
         assertThat(other.services().instances("cart")).containsExactly(second);
-        cluster.setUnavailable(false);
+        fault.close();
     }
 }
