@@ -192,13 +192,6 @@
       </dependency>
       <dependency>
         <groupId>io.concord</groupId>
-        <artifactId>concord-client</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.concord</groupId>
         <artifactId>concord-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -13,10 +13,8 @@
   <description>The Java client. It depends on the JDK only and registers no JCache provider.</description>
 
   <properties>
-    <!-- Two processes, because many tests wait: for deadlines, and for the garbage collector. -->
+    <!-- Two processes, because many tests wait for deadlines. -->
     <forkCount>2</forkCount>
-    <!-- For RedeployTest: the next garbage collection clears all soft references, also those of the JDK. -->
-    <argLine>${tests.compiler} -XX:+UseSerialGC -XX:SoftRefLRUPolicyMSPerMB=0</argLine>
   </properties>
 
   <dependencies>
@@ -83,24 +81,6 @@
             </manifestEntries>
           </archive>
         </configuration>
-        <executions>
-          <!-- The provider and a cluster with a store in memory, for tests of modules that use the client. -->
-          <execution>
-            <id>memory</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <!-- Creates the jar even if tests are skipped, because other modules depend on it. -->
-              <skip>false</skip>
-              <archive combine.self="override"/>
-              <includes>
-                <include>io/concord/jcache/Memory*</include>
-                <include>io/concord/client/Memory*</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- Adds the required classes of concord-core to the jar. DESIGN.md says why they are not relocated. -->
       <plugin>

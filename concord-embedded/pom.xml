@@ -18,6 +18,8 @@
     <server.libraries>tomcat-embed-core,tomcat-embed-websocket,resteasy-core,resteasy-core-spi,jboss-logging,reactive-streams,jakarta.ws.rs-api,jakarta.annotation-api,jakarta.inject-api,jakarta.json-api,parsson,bucket4j_jdk17-core,nimbus-jose-jwt</server.libraries>
     <!-- Two processes, because many tests wait for timeouts. -->
     <forkCount>2</forkCount>
+    <!-- For RedeployTest: the next garbage collection clears all soft references, also those of the JDK. -->
+    <argLine>${tests.compiler} -XX:+UseSerialGC -XX:SoftRefLRUPolicyMSPerMB=0</argLine>
   </properties>
 
   <dependencies>

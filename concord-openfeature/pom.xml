@@ -25,21 +25,9 @@
       <groupId>org.eclipse.parsson</groupId>
       <artifactId>parsson</artifactId>
     </dependency>
-    <!-- The cluster in memory and its state machine. -->
     <dependency>
       <groupId>io.concord</groupId>
-      <artifactId>concord-client</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.concord</groupId>
-      <artifactId>concord-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>javax.cache</groupId>
-      <artifactId>cache-api</artifactId>
+      <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

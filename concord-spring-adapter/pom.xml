@@ -33,20 +33,13 @@
     </dependency>
     <dependency>
       <groupId>io.concord</groupId>
-      <artifactId>concord-client</artifactId>
-      <type>test-jar</type>
+      <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Registers the JCache provider, for tests that use JCache. -->
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-jcache-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The state machine of the store in memory. -->
-    <dependency>
-      <groupId>io.concord</groupId>
-      <artifactId>concord-core</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Only for tests. Reactive methods are also cached without Reactor, with futures. -->

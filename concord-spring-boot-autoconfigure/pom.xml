@@ -94,16 +94,9 @@
       <artifactId>concord-jcache-client</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The store in memory and its state machine. -->
     <dependency>
       <groupId>io.concord</groupId>
-      <artifactId>concord-client</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.concord</groupId>
-      <artifactId>concord-core</artifactId>
+      <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Reads the configuration metadata in a test. -->

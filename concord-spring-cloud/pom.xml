@@ -68,21 +68,9 @@
       <artifactId>spring-boot-starter-webmvc</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A cluster in memory, its state machine, and the exceptions that it uses. -->
     <dependency>
       <groupId>io.concord</groupId>
-      <artifactId>concord-client</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.concord</groupId>
-      <artifactId>concord-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>javax.cache</groupId>
-      <artifactId>cache-api</artifactId>
+      <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

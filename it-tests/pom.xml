@@ -18,11 +18,9 @@
       <artifactId>concord-jcache-client</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Provides a store in memory with an HTTP interface. -->
     <dependency>
       <groupId>io.concord</groupId>
-      <artifactId>concord-client</artifactId>
-      <type>test-jar</type>
+      <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

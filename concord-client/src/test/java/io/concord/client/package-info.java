@@ -1,4 +1,4 @@
-/** Tests of the client for the whole store, on a cluster in memory. */
+/** Tests of the client that need no store. The others are in concord-embedded. */
 @NullMarked
 package io.concord.client;
 

@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.client.Concord;
 import io.concord.client.Entries;
-import io.concord.client.MemoryCluster;
 import io.concord.client.config.ConfigChange;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.quarkus.deployment.Augmentation;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Shutdown;
@@ -34,20 +35,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test is an application with a class loader of its own, whose files have the settings. */
+@ConcordTest
 class ConfigSourceTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String PREFIX = "concord.config.prefix=config/shop/";
 
-    private final MemoryCluster cluster = new MemoryCluster();
-    private final Concord concord = cluster.connect();
-    private final Entries<String> entries = concord.entries();
+    private final EmbeddedConcord store;
+    private final Concord concord;
+    private final Entries<String> entries;
     private final URLClassLoader application;
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
     static Path directory;
 
-    ConfigSourceTest() throws IOException {
+    ConfigSourceTest(EmbeddedConcord store) throws IOException {
+        this.store = store;
+        concord = store.client().timeout(TIMEOUT).connect();
+        entries = concord.entries();
         application = new URLClassLoader(
                 new URL[] {directory.toUri().toURL()}, getClass().getClassLoader());
         install();
@@ -64,7 +69,6 @@ class ConfigSourceTest {
         closeSource();
         application.close();
         concord.close();
-        cluster.close();
     }
 
     private void install(String... settings) {
@@ -72,7 +76,7 @@ class ConfigSourceTest {
             var files = Files.createDirectories(directory.resolve("META-INF"));
             Files.writeString(
                     files.resolve("microprofile-config.properties"),
-                    "concord.client.endpoints=" + cluster.uri() + "\n" + String.join("\n", settings));
+                    "concord.client.endpoints=" + store.address() + "\n" + String.join("\n", settings));
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
@@ -131,12 +135,12 @@ class ConfigSourceTest {
         var copy = "concord.config.copy=" + directory.resolve("copies");
         start(PREFIX, copy);
         closeSource();
-        cluster.setUnavailable(true);
+        var fault = store.makeUnavailable();
 
         var config = start(PREFIX, copy, "concord.client.timeout-millis=1000");
 
         assertThat(value(config, "greeting")).contains("hello");
-        cluster.setUnavailable(false);
+        fault.close();
         entries.put("config/shop/greeting", "good morning");
         await().atMost(TIMEOUT).until(() -> value(config, "greeting").equals(Optional.of("good morning")));
     }
@@ -171,10 +175,10 @@ class ConfigSourceTest {
     @Test
     void quarkus_builds_an_application_without_the_cluster() {
         install(PREFIX);
-        cluster.setUnavailable(true);
+        var fault = store.makeUnavailable();
 
         assertThat(Augmentation.during(this::sources)).isEmpty();
-        cluster.setUnavailable(false);
+        fault.close();
     }
 
     @Test
@@ -276,7 +280,8 @@ class ConfigSourceTest {
             await().atMost(TIMEOUT).until(() -> heard.size() == 2);
 
             assertThat(heard)
-                    .contains(new ConfigChange("greeting", Optional.empty(), Optional.of("hello"), "alice", revision));
+                    .contains(
+                            new ConfigChange("greeting", Optional.empty(), Optional.of("hello"), "embedded", revision));
             new ConfigChanges().end(new Shutdown());
         } finally {
             thread.setContextClassLoader(before);

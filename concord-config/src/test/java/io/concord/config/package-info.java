@@ -1,4 +1,4 @@
-/** Tests the source with SmallRye Config, which Open Liberty and Quarkus use, and a cluster in memory. */
+/** Tests the source with SmallRye Config, which Open Liberty and Quarkus use, and an embedded store. */
 @NullMarked
 package io.concord.config;
 

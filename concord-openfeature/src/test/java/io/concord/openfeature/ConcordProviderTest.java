@@ -10,9 +10,10 @@ import dev.openfeature.sdk.ImmutableContext;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import dev.openfeature.sdk.exceptions.GeneralError;
 import io.concord.client.Concord;
-import io.concord.client.MemoryCluster;
 import io.concord.client.config.StoredConfig;
-import java.io.IOException;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.embedded.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,13 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The provider as an application uses it, through the SDK. */
+@ConcordTest
 class ConcordProviderTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String ON = "{\"variants\": {\"on\": true, \"off\": false}, \"defaultVariant\": \"on\"}";
     private static final String OFF = ON.replace("\"on\"}", "\"off\"}");
 
-    private final MemoryCluster cluster = new MemoryCluster();
-    private final Concord concord = cluster.connect();
+    private final EmbeddedConcord store;
+    private final Concord concord;
     private final OpenFeatureAPI api = OpenFeatureAPI.getInstance();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private Duration timeout = TIMEOUT;
@@ -40,13 +42,15 @@ class ConcordProviderTest {
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
-    ConcordProviderTest() throws IOException {}
+    ConcordProviderTest(EmbeddedConcord store) {
+        this.store = store;
+        concord = store.client().timeout(TIMEOUT).connect();
+    }
 
     @AfterEach
     void close() {
         api.shutdown();
         concord.close();
-        cluster.close();
     }
 
     private Client start() {
@@ -55,16 +59,16 @@ class ConcordProviderTest {
         client.onProviderStale(details -> events.add("stale"));
         client.onProviderReady(details -> events.add("ready"));
         api.setProviderAndWait(new ConcordProvider(
-                Concord.builder().endpoints(cluster.uri()).timeout(timeout),
+                Concord.builder().endpoints(store.address()).timeout(timeout),
                 ConcordProvider.PREFIX,
                 Optional.of(directory)));
         return client;
     }
 
     /** Cuts the cluster off from providers, which do not wait for it any longer. */
-    private void cutOff() {
-        cluster.setUnavailable(true);
+    private Fault cutOff() {
         timeout = Duration.ofSeconds(1);
+        return store.makeUnavailable();
     }
 
     private static boolean isOn(Client client) {
@@ -98,24 +102,24 @@ class ConcordProviderTest {
         concord.entries().put("flags/dashboard", ON);
         start();
         api.shutdown();
-        cutOff();
+        var fault = cutOff();
 
         var client = start();
 
         assertThat(isOn(client)).isTrue();
         await().atMost(TIMEOUT).until(() -> events.contains("stale"));
         events.clear();
-        cluster.setUnavailable(false);
+        fault.close();
         concord.entries().put("flags/dashboard", OFF);
         await().atMost(TIMEOUT).until(() -> events.contains("ready") && !isOn(client));
     }
 
     @Test
     void a_provider_without_any_flags_becomes_ready_later() {
-        cutOff();
+        var fault = cutOff();
         assertThatExceptionOfType(GeneralError.class).isThrownBy(this::start);
 
-        cluster.setUnavailable(false);
+        fault.close();
         concord.entries().put("flags/dashboard", ON);
 
         await().atMost(TIMEOUT).until(() -> events.contains("ready") && isOn(api.getClient()));
@@ -124,7 +128,7 @@ class ConcordProviderTest {
     /** The SDK initializes a provider on another thread than the one that shuts it down. */
     @Test
     void a_provider_that_was_shut_down_does_not_stay_connected() {
-        var provider = new ConcordProvider(Concord.builder().endpoints(cluster.uri()), "flags/", Optional.empty());
+        var provider = new ConcordProvider(Concord.builder().endpoints(store.address()), "flags/", Optional.empty());
         provider.shutdown();
 
         assertThatExceptionOfType(GeneralError.class)
@@ -140,13 +144,13 @@ class ConcordProviderTest {
             knowsOutage.compareAndSet(false, entry.getMessage().contains("can be old"));
             return true;
         });
-        cutOff();
+        var fault = cutOff();
         assertThatExceptionOfType(GeneralError.class).isThrownBy(this::start);
         assertThat(error()).isEqualTo(ErrorCode.PROVIDER_NOT_READY);
 
         await().atMost(TIMEOUT).untilTrue(knowsOutage);
         log.setFilter(null);
-        cluster.setUnavailable(false);
+        fault.close();
 
         await().atMost(TIMEOUT).until(() -> error() == ErrorCode.FLAG_NOT_FOUND);
         await().atMost(TIMEOUT).until(() -> events.contains("ready"));

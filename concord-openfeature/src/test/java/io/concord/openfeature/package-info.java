@@ -1,4 +1,4 @@
-/** Tests flags and their rules, alone and with the OpenFeature SDK on a cluster in memory. */
+/** Tests flags and their rules, alone and with the OpenFeature SDK on an embedded store. */
 @NullMarked
 package io.concord.openfeature;
 

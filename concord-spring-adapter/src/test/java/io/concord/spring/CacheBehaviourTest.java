@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.concord.core.model.Precondition;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.protocol.batch.BatchOperation;
-import io.concord.jcache.MemoryCachingProvider;
+import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.UndecodableException;
 import java.io.Serializable;
 import java.time.Duration;
@@ -18,35 +18,30 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
 
 /** Tests the settings of a cache, and evictions during a load. */
+@ConcordTest
 class CacheBehaviourTest {
     private static final String NAME = "behaviour";
 
     /** A class that only another version of the application has. */
     record Stranger(String name) implements Serializable {}
 
-    private final MemoryManager memory = new MemoryManager();
-
-    @BeforeEach
-    void empty() {
-        cache(CacheSettings.DEFAULTS).clear();
-    }
+    private final EmbeddedManager embedded = new EmbeddedManager();
 
     @AfterEach
     void close() {
-        memory.close();
+        embedded.close();
     }
 
     /** Returns a cache with the same entries but other settings. */
     private ConcordSpringCache cache(CacheSettings settings) {
-        return cache(memory, settings);
+        return cache(embedded, settings);
     }
 
-    private static ConcordSpringCache cache(MemoryManager client, CacheSettings settings) {
+    private static ConcordSpringCache cache(EmbeddedManager client, CacheSettings settings) {
         return Objects.requireNonNull(ConcordCacheManager.builder(client.manager())
                 .withCache(NAME, settings)
                 .build()
@@ -55,7 +50,7 @@ class CacheBehaviourTest {
 
     @Test
     void the_time_to_live_starts_again_with_each_write() {
-        var manager = ConcordCacheManager.builder(memory.manager())
+        var manager = ConcordCacheManager.builder(embedded.manager())
                 .withCache("timed", CacheSettings.DEFAULTS.withTimeToLive(Duration.ofMinutes(5)))
                 .build();
 
@@ -130,7 +125,7 @@ class CacheBehaviourTest {
         writeStranger("bob");
         var settings = CacheSettings.DEFAULTS.withOnIncompatibleValue(Fallback.MISS);
         var late = new LateStore();
-        try (var other = new MemoryManager(late)) {
+        try (var other = new EmbeddedManager(late)) {
             var slow = cache(other, settings);
             late.hold(operation -> operation instanceof DataOperation.Put put
                     && !put.precondition().equals(Precondition.absent()));
@@ -157,7 +152,7 @@ class CacheBehaviourTest {
         var late = new LateStore();
         var loading = new AtomicBoolean();
         late.hold(operation -> loading.get() && operation instanceof BatchOperation.Get);
-        try (var other = new MemoryManager(late)) {
+        try (var other = new EmbeddedManager(late)) {
             var slow = cache(other, CacheSettings.DEFAULTS);
             var loaded = CompletableFuture.supplyAsync(() -> slow.get("lamp", () -> {
                 cache(CacheSettings.DEFAULTS).put("lamp", "theirs");
@@ -175,8 +170,8 @@ class CacheBehaviourTest {
     }
 
     private static void writeStranger(String key) {
-        try (var other = new MemoryCachingProvider()) {
-            other.getCacheManager()
+        try (var other = new EmbeddedManager()) {
+            other.manager()
                     .createCache(
                             NAME, new MutableConfiguration<String, Stranger>().setTypes(String.class, Stranger.class))
                     .put(key, new Stranger(key));

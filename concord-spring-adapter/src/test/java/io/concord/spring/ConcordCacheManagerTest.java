@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.embedded.ConcordTest;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Objects;
@@ -21,16 +22,17 @@ import org.springframework.cache.Cache;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests which caches a manager creates, changes within transactions, and what closing the manager does. */
+@ConcordTest
 class ConcordCacheManagerTest {
-    private final MemoryManager memory = new MemoryManager();
+    private final EmbeddedManager embedded = new EmbeddedManager();
 
     @AfterEach
     void close() {
-        memory.close();
+        embedded.close();
     }
 
     private ConcordCacheManagerBuilder builder() {
-        return ConcordCacheManager.builder(memory.manager());
+        return ConcordCacheManager.builder(embedded.manager());
     }
 
     private static Cache cache(ConcordCacheManager manager, String name) {
@@ -47,7 +49,7 @@ class ConcordCacheManagerTest {
 
         assertThat(manager.getCacheNames()).containsExactly("books");
         assertThat(manager.getCache("books")).isSameAs(books);
-        assertThat(memory.manager().getCacheNames()).containsExactly("books");
+        assertThat(embedded.manager().getCacheNames()).containsExactly("books");
     }
 
     @Test
@@ -90,7 +92,7 @@ class ConcordCacheManagerTest {
 
     @Test
     void closing_keeps_a_given_manager_and_its_existing_caches_open() {
-        var given = memory.manager().createCache("given", new MutableConfiguration<>());
+        var given = embedded.manager().createCache("given", new MutableConfiguration<>());
         var manager = builder().build();
         cache(manager, "given").put("alice", 1);
         var made = Objects.requireNonNull(manager.getConcordCache("made")).getNativeCache();
@@ -100,7 +102,7 @@ class ConcordCacheManagerTest {
         assertThat(made.isClosed()).isTrue();
         assertThat(given.isClosed()).isFalse();
         assertThat(given.get("alice")).isEqualTo(1);
-        assertThat(memory.manager().isClosed()).isFalse();
+        assertThat(embedded.manager().isClosed()).isFalse();
     }
 
     @Test

@@ -1,20 +1,22 @@
 package io.concord.spring;
 
+import io.concord.embedded.ConcordTest;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.springframework.cache.Cache;
 
 /** Runs Spring's contract for caches with {@link ConcordSpringCache}. */
+@ConcordTest
 class ConcordSpringCacheTest extends RetrieveContract {
-    private final MemoryManager memory = new MemoryManager();
-    private final ConcordCacheManager manager = ConcordCacheManager.builder(memory.manager())
+    private final EmbeddedManager embedded = new EmbeddedManager();
+    private final ConcordCacheManager manager = ConcordCacheManager.builder(embedded.manager())
             .withCache(CACHE_NAME_WITHOUT_NULL, CacheSettings.DEFAULTS.withoutNullValues())
             .build();
 
     @AfterEach
     void close() {
         manager.destroy();
-        memory.close();
+        embedded.close();
     }
 
     @Override
@@ -29,6 +31,6 @@ class ConcordSpringCacheTest extends RetrieveContract {
 
     @Override
     protected Object nativeCache() {
-        return memory.manager().getCache(CACHE_NAME);
+        return embedded.manager().getCache(CACHE_NAME);
     }
 }

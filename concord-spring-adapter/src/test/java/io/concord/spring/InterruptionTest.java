@@ -3,6 +3,7 @@ package io.concord.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.core.operation.DataOperation;
+import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.IndeterminateException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -11,19 +12,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the interruption of a thread that waits for a cache affects no other thread. */
+@ConcordTest
 class InterruptionTest {
     private static final long TIMEOUT_SECONDS = 30;
 
     private final LateStore late = new LateStore();
-    private final MemoryManager memory = new MemoryManager(late);
+    private final EmbeddedManager embedded = new EmbeddedManager(late);
 
     @AfterEach
     void close() {
-        memory.close();
+        embedded.close();
     }
 
     private ConcordSpringCache cache(CacheSettings settings) {
-        return Objects.requireNonNull(ConcordCacheManager.builder(memory.manager())
+        return Objects.requireNonNull(ConcordCacheManager.builder(embedded.manager())
                 .withCache("interrupted", settings)
                 .build()
                 .getConcordCache("interrupted"));

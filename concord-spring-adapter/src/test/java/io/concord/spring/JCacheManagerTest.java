@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.embedded.ConcordTest;
 import java.util.Objects;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
@@ -8,19 +9,20 @@ import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.jcache.JCacheCacheManager;
 
 /** Runs Spring's contract for caches with Spring's own JCache support, without the adapter. */
+@ConcordTest
 class JCacheManagerTest extends CacheContract {
-    private final MemoryManager memory = new MemoryManager();
-    private final JCacheCacheManager manager = new JCacheCacheManager(memory.manager());
+    private final EmbeddedManager embedded = new EmbeddedManager();
+    private final JCacheCacheManager manager = new JCacheCacheManager(embedded.manager());
 
     JCacheManagerTest() {
-        memory.manager().createCache(CACHE_NAME, new MutableConfiguration<>());
-        memory.manager().createCache(CACHE_NAME_WITHOUT_NULL, new MutableConfiguration<>());
+        embedded.manager().createCache(CACHE_NAME, new MutableConfiguration<>());
+        embedded.manager().createCache(CACHE_NAME_WITHOUT_NULL, new MutableConfiguration<>());
         manager.afterPropertiesSet();
     }
 
     @AfterEach
     void close() {
-        memory.close();
+        embedded.close();
     }
 
     @Override
@@ -30,11 +32,11 @@ class JCacheManagerTest extends CacheContract {
 
     @Override
     protected Cache cacheWithoutNull() {
-        return new JCacheCache(memory.manager().getCache(CACHE_NAME_WITHOUT_NULL), false);
+        return new JCacheCache(embedded.manager().getCache(CACHE_NAME_WITHOUT_NULL), false);
     }
 
     @Override
     protected Object nativeCache() {
-        return memory.manager().getCache(CACHE_NAME);
+        return embedded.manager().getCache(CACHE_NAME);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.core.operation.DataOperation;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.embedded.ConcordTest;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
@@ -26,6 +27,7 @@ import reactor.core.publisher.Mono;
 
 /** Tests methods that return reactive types, with a store that answers late. If a thread blocks, the test ends by its timeout. */
 @Timeout(60)
+@ConcordTest
 class ReactiveTest {
     private static final String TITLES = "titles";
     private static final long TIMEOUT_SECONDS = 30;
@@ -64,7 +66,7 @@ class ReactiveTest {
     static class Caching {}
 
     private final LateStore store = new LateStore();
-    private final MemoryManager memory = new MemoryManager(store);
+    private final EmbeddedManager embedded = new EmbeddedManager(store);
     /** The only thread that runs the application's code. */
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
@@ -74,7 +76,7 @@ class ReactiveTest {
     void start() {
         context.registerBean(
                 CacheManager.class,
-                () -> ConcordCacheManager.builder(memory.manager())
+                () -> ConcordCacheManager.builder(embedded.manager())
                         .withCache(TITLES, CacheSettings.DEFAULTS.withoutAwaitingWrites())
                         .executor(thread)
                         .build());
@@ -89,7 +91,7 @@ class ReactiveTest {
     void close() {
         store.release();
         context.close();
-        memory.close();
+        embedded.close();
         thread.shutdownNow();
     }
 

@@ -3,7 +3,8 @@ package io.concord.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.jcache.MemoryServer;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
@@ -14,13 +15,13 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests an application that restarts within its JVM, as with Spring Boot's devtools: its own classes come from a new class
  * loader, those of libraries from the old one.
  */
+@ConcordTest
 class RestartTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -72,15 +73,10 @@ class RestartTest {
         }
     }
 
-    private final MemoryServer cluster;
+    private final EmbeddedConcord store;
 
-    RestartTest() throws IOException {
-        cluster = new MemoryServer();
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
+    RestartTest(EmbeddedConcord store) {
+        this.store = store;
     }
 
     /** Runs the work with this context class loader, like the main thread of a restarted application. */
@@ -97,9 +93,8 @@ class RestartTest {
 
     private ConcordCacheManager manager() {
         var properties = new Properties();
-        properties.setProperty("concord.client.token", "unused");
         properties.setProperty("concord.client.serial-filter", "io.concord.spring.*");
-        return ConcordCacheManager.builder(URI.create(cluster.uri()), properties)
+        return ConcordCacheManager.builder(URI.create(store.address()), properties)
                 .build();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
+import io.concord.embedded.ConcordTest;
 import io.concord.spring.shop.Catalogue;
 import io.concord.spring.shop.Catalogue.Everything;
 import io.concord.spring.shop.Catalogue.Filter;
@@ -64,6 +65,7 @@ import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Sort;
 
 /** Tests that Concord caches methods of many signatures just like Spring's in-memory cache. */
+@ConcordTest
 class SignaturesTest {
     @EnableCaching(proxyTargetClass = true)
     @Configuration(proxyBeanMethods = false)
@@ -78,8 +80,8 @@ class SignaturesTest {
         var inMemory = answers(new ConcurrentMapCacheManager(), calls);
 
         assertThat(inMemory).containsExactly("call 1", "call 1", "call 2", "call 1", "call 2");
-        try (var memory = new MemoryManager()) {
-            var manager = ConcordCacheManager.builder(memory.manager()).build();
+        try (var embedded = new EmbeddedManager()) {
+            var manager = ConcordCacheManager.builder(embedded.manager()).build();
             assertThat(answers(manager, calls)).isEqualTo(inMemory);
         }
     }
@@ -94,8 +96,8 @@ class SignaturesTest {
         var inMemory = answers(new ConcurrentMapCacheManager(), calls);
 
         assertThat(inMemory).containsExactly("call 1", "call 2", "call 3", "call 4");
-        try (var memory = new MemoryManager()) {
-            var manager = ConcordCacheManager.builder(memory.manager()).build();
+        try (var embedded = new EmbeddedManager()) {
+            var manager = ConcordCacheManager.builder(embedded.manager()).build();
             assertThat(answers(manager, calls)).isEqualTo(inMemory);
         }
     }
@@ -116,10 +118,10 @@ class SignaturesTest {
     /** The annotation of JSR-107 can also cache exceptions. */
     @Test
     void a_cached_exception_reaches_the_caller_as_by_the_in_memory_cache() {
-        try (var memory = new MemoryManager()) {
+        try (var embedded = new EmbeddedManager()) {
             for (var manager : List.of(
                     new ConcurrentMapCacheManager(),
-                    ConcordCacheManager.builder(memory.manager()).build())) {
+                    ConcordCacheManager.builder(embedded.manager()).build())) {
                 use(manager, catalogue -> {
                     for (var i = 0; i < 2; i++) {
                         assertThat(catchThrowable(() -> catalogue.order(7)))
@@ -135,8 +137,8 @@ class SignaturesTest {
     /** Other methods cache their exceptions by number, too, so this one has a number of its own. */
     @Test
     void an_exception_that_cannot_be_cached_still_reaches_the_caller() {
-        try (var memory = new MemoryManager()) {
-            use(ConcordCacheManager.builder(memory.manager()).build(), catalogue -> {
+        try (var embedded = new EmbeddedManager()) {
+            use(ConcordCacheManager.builder(embedded.manager()).build(), catalogue -> {
                 assertThat(catchThrowable(() -> catalogue.deliver(8))).isInstanceOf(DataFormatException.class);
                 return "";
             });

@@ -3,28 +3,30 @@ package io.concord.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.core.operation.DataOperation;
+import io.concord.embedded.ConcordTest;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the tests of tags with the in-memory store, and tests evictions during late writes. */
+/** Runs the tests of tags with the embedded store, and tests evictions during late writes. */
+@ConcordTest
 class TagsTest extends TagsContract {
     private static final long TIMEOUT_SECONDS = 30;
 
     private final LateStore store = new LateStore();
-    private final MemoryManager memory = new MemoryManager(store);
+    private final EmbeddedManager embedded = new EmbeddedManager(store);
 
     @Override
     protected ConcordCacheManagerBuilder builder() {
-        return ConcordCacheManager.builder(memory.manager());
+        return ConcordCacheManager.builder(embedded.manager());
     }
 
     @AfterEach
     void close() {
         store.release();
-        memory.close();
+        embedded.close();
     }
 
     private void holdPuts() {

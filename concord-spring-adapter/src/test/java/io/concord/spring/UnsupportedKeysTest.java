@@ -3,6 +3,7 @@ package io.concord.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.UnsupportedKeyException;
 import java.time.Duration;
 import java.util.Objects;
@@ -17,12 +18,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@ConcordTest
 class UnsupportedKeysTest {
-    private final MemoryManager memory = new MemoryManager();
+    private final EmbeddedManager embedded = new EmbeddedManager();
 
     @AfterEach
     void close() {
-        memory.close();
+        embedded.close();
     }
 
     @ParameterizedTest
@@ -93,7 +95,7 @@ class UnsupportedKeysTest {
     }
 
     private ConcordSpringCache cache(CacheSettings settings) {
-        var manager = ConcordCacheManager.builder(memory.manager())
+        var manager = ConcordCacheManager.builder(embedded.manager())
                 .cacheDefaults(settings)
                 .build();
         var cache = Objects.requireNonNull(manager.getConcordCache("unsupported"));

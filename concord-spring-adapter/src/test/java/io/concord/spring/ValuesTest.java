@@ -12,6 +12,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.Sets;
+import io.concord.embedded.ConcordTest;
 import io.concord.spring.shop.Catalogue.Language;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,13 +35,14 @@ import org.springframework.data.domain.PageImpl;
 import org.springframework.data.domain.PageRequest;
 
 /** Tests that Concord returns the results of methods just like Spring's in-memory cache, in particular empty ones. */
+@ConcordTest
 class ValuesTest {
     @ParameterizedTest
     @MethodSource("values")
     void a_value_is_returned_as_by_the_in_memory_cache(Object value) {
         assertThat(returned(new ConcurrentMapCacheManager(), value)).isEqualTo(value);
-        try (var memory = new MemoryManager()) {
-            var manager = ConcordCacheManager.builder(memory.manager()).build();
+        try (var embedded = new EmbeddedManager()) {
+            var manager = ConcordCacheManager.builder(embedded.manager()).build();
 
             assertThat(returned(manager, value)).isEqualTo(value);
         }

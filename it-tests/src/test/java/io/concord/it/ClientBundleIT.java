@@ -3,9 +3,10 @@ package io.concord.it;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.jcache.MemoryServer;
+import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,11 +65,11 @@ class ClientBundleIT {
 
     @Test
     void an_application_in_another_bundle_finds_the_provider_and_stores_its_own_classes() throws Exception {
-        install(of(Caching.class), JAR);
-        var application = install(application());
-        startAll();
+        try (var store = EmbeddedConcord.start()) {
+            install(of(Caching.class), JAR);
+            var application = install(application(store.token()));
+            startAll();
 
-        try (var cluster = new MemoryServer()) {
             @SuppressWarnings("unchecked")
             var run = (UnaryOperator<String>) application
                     .get(0)
@@ -77,7 +78,7 @@ class ClientBundleIT {
                     .newInstance();
 
             assertThat(run.getClass().getClassLoader()).isNotSameAs(getClass().getClassLoader());
-            assertThat(run.apply(cluster.uri())).isEqualTo("Alice has a version");
+            assertThat(run.apply("concord+" + store.endpoint() + "/")).isEqualTo("Alice has a version");
         }
     }
 
@@ -117,7 +118,7 @@ class ClientBundleIT {
         }
     }
 
-    private Path application() throws IOException {
+    private Path application(String token) throws IOException {
         var manifest = new Manifest();
         var attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -128,6 +129,8 @@ class ClientBundleIT {
                 "javax.cache,javax.cache.configuration,javax.cache.spi,io.concord.jcache,io.concord.jcache.api");
         var jar = directory.resolve("application.jar");
         try (var out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+            out.putNextEntry(new ZipEntry("concord.properties"));
+            out.write(("concord.client.token=" + token).getBytes(StandardCharsets.UTF_8));
             for (var type : Stream.of(BundledApplication.class, BundledApplication.User.class)
                     .toList()) {
                 var name = type.getName().replace('.', '/') + ".class";

@@ -1,4 +1,4 @@
-/** Tests the configuration of an application on a cluster in memory. */
+/** Tests of the saved copy of a configuration. Those that need a store are in concord-embedded. */
 @NullMarked
 package io.concord.client.config;
 

@@ -2,7 +2,8 @@ package io.concord.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.jcache.MemoryCachingProvider;
+import io.concord.embedded.ConcordTest;
+import io.concord.jcache.ConcordCachingProvider;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.ConcordSpringCache;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -23,14 +24,15 @@ import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.jcache.JCacheCacheManager;
 
 /** Tests Spring Boot Actuator's endpoints and meters for caches, with the adapter and with Spring's own JCache support. */
+@ConcordTest
 class ActuatorTest {
     private static final String BOOKS = "books";
 
-    private final MemoryCachingProvider provider = new MemoryCachingProvider();
+    private final ConcordCachingProvider provider = new ConcordCachingProvider();
 
     /** Creates Spring's cache manager for a JCache provider. */
     interface Way {
-        CacheManager manager(MemoryCachingProvider provider);
+        CacheManager manager(ConcordCachingProvider provider);
     }
 
     static Stream<Way> ways() {
@@ -84,14 +86,14 @@ class ActuatorTest {
         assertThat(count(registry, "cache.removals", "cache", BOOKS)).isEqualTo(1);
     }
 
-    private static CacheManager adapter(MemoryCachingProvider provider) {
+    private static CacheManager adapter(ConcordCachingProvider provider) {
         var manager = ConcordCacheManager.builder(provider.getCacheManager()).build();
         manager.afterPropertiesSet();
         assertThat(manager.getCache(BOOKS)).isInstanceOf(ConcordSpringCache.class);
         return manager;
     }
 
-    private static CacheManager jcache(MemoryCachingProvider provider) {
+    private static CacheManager jcache(ConcordCachingProvider provider) {
         var caches = provider.getCacheManager();
         caches.createCache(BOOKS, new MutableConfiguration<>().setStatisticsEnabled(true));
         var manager = new JCacheCacheManager(caches);

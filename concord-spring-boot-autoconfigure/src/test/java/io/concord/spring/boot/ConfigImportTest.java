@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.client.Concord;
-import io.concord.client.MemoryCluster;
 import io.concord.client.config.ConfigUnavailableException;
-import java.io.IOException;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.embedded.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -38,24 +39,27 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Applications that import their configuration from a cluster in memory. */
+/** Applications that import their configuration from an embedded store. */
+@ConcordTest
 class ConfigImportTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final MemoryCluster cluster = new MemoryCluster();
-    private final Concord concord = cluster.connect();
+    private final EmbeddedConcord store;
+    private final Concord concord;
     private Duration timeout = TIMEOUT;
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
-    ConfigImportTest() throws IOException {}
+    ConfigImportTest(EmbeddedConcord store) {
+        this.store = store;
+        concord = store.client().timeout(TIMEOUT).connect();
+    }
 
     @AfterEach
     void close() {
         concord.close();
-        cluster.close();
     }
 
     /** A bean that Spring binds again when its properties change. */
@@ -103,7 +107,7 @@ class ConfigImportTest {
 
     private ConfigurableApplicationContext start(String... properties) {
         var given = Stream.of(
-                "concord.client.endpoints=" + cluster.uri(),
+                "concord.client.endpoints=" + store.address(),
                 "concord.client.timeoutMillis=" + timeout.toMillis(),
                 "concord.config.copy=" + directory);
         return new SpringApplicationBuilder(Shop.class)
@@ -115,9 +119,9 @@ class ConfigImportTest {
     }
 
     /** Cuts the cluster off from applications, which do not wait for it any longer. */
-    private void cutOff() {
-        cluster.setUnavailable(true);
+    private Fault cutOff() {
         timeout = Duration.ofSeconds(1);
+        return store.makeUnavailable();
     }
 
     private void put(String name, String value) {
@@ -217,7 +221,7 @@ class ConfigImportTest {
 
     @Test
     void without_cluster_and_copy_only_an_optional_import_starts() {
-        cutOff();
+        var fault = cutOff();
 
         assertThatExceptionOfType(ConfigUnavailableException.class)
                 .isThrownBy(() -> start("spring.config.import=concord:config/shop/"))
@@ -226,7 +230,7 @@ class ConfigImportTest {
                         .contains("concord.config.copy", "optional:concord:"));
         try (var context = start("spring.config.import=optional:concord:config/shop/")) {
             assertThat(text(context)).isEqualTo("none");
-            cluster.setUnavailable(false);
+            fault.close();
             put("greeting.text", "hello");
             await().atMost(TIMEOUT).until(() -> text(context).equals("hello"));
         }

@@ -4,28 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.client.Concord;
 import io.concord.client.ConcordBuilder;
-import io.concord.client.MemoryCluster;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.spring.ConcordCacheManager;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.cache.autoconfigure.JCachePropertiesCustomizer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 
+@ConcordTest
 class JavaClientTest {
-    private final MemoryCluster cluster = new MemoryCluster();
+    private final EmbeddedConcord store;
 
-    JavaClientTest() throws IOException {}
-
-    @AfterEach
-    void close() {
-        cluster.close();
+    JavaClientTest(EmbeddedConcord store) {
+        this.store = store;
     }
 
     @Test
     void a_bean_connects_with_the_settings_of_the_application() {
         Applications.withoutCaching()
-                .withPropertyValues("concord.client.endpoints=" + cluster.uri(), "concord.client.timeout-millis=30000")
+                .withPropertyValues(
+                        "concord.client.endpoints=" + store.address(), "concord.client.timeout-millis=30000")
                 .run(context -> {
                     var concord = context.getBean(Concord.class);
 
@@ -38,7 +36,8 @@ class JavaClientTest {
     @Test
     void libraries_get_a_builder_with_the_settings_of_the_application() {
         Applications.withoutCaching()
-                .withPropertyValues("concord.client.endpoints=" + cluster.uri(), "concord.client.timeout-millis=30000")
+                .withPropertyValues(
+                        "concord.client.endpoints=" + store.address(), "concord.client.timeout-millis=30000")
                 .run(context -> {
                     var builder = context.getBean(ConcordBuilder.class);
                     assertThat(context.getBean(ConcordBuilder.class)).isNotSameAs(builder);

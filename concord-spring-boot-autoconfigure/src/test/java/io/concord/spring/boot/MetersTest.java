@@ -2,7 +2,9 @@ package io.concord.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.jcache.MemoryCachingProvider;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.jcache.ConcordCachingProvider;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.ConcordSpringCache;
@@ -14,6 +16,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
@@ -23,8 +26,9 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Configuration;
 
+@ConcordTest
 class MetersTest {
-    private final MemoryCachingProvider provider = new MemoryCachingProvider();
+    private final ConcordCachingProvider provider = new ConcordCachingProvider();
 
     @AfterEach
     void close() {
@@ -113,8 +117,10 @@ class MetersTest {
 
     /** The name of the cache's MBean contains the URI, which has commas here. */
     @Test
-    void the_jcache_meters_of_micrometer_work_with_several_endpoints() {
-        var manager = provider.getCacheManager(URI.create("concord://h1:9443,h2:9443/"), null);
+    void the_jcache_meters_of_micrometer_work_with_several_endpoints(EmbeddedConcord store) {
+        var properties = new Properties();
+        properties.setProperty("concord.client.endpoints", store.address());
+        var manager = provider.getCacheManager(URI.create("concord://h1:9443,h2:9443/"), null, properties);
         var configuration = new MutableConfiguration<String, String>().setStatisticsEnabled(true);
         var cache = manager.createCache("books", configuration);
         var registry = new SimpleMeterRegistry();

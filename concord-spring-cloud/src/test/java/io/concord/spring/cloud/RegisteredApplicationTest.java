@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.client.MemoryCluster;
-import java.io.IOException;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -17,14 +17,15 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 /** Tests applications that register and find each other, without any code of their own. */
+@ConcordTest
 class RegisteredApplicationTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final MemoryCluster cluster;
+    private final EmbeddedConcord store;
     private final ConfigurableApplicationContext shop;
 
-    RegisteredApplicationTest() throws IOException {
-        cluster = new MemoryCluster();
+    RegisteredApplicationTest(EmbeddedConcord store) {
+        this.store = store;
         shop = start("shop", "--concord.discovery.address=localhost", "--concord.discovery.metadata.zone=a");
     }
 
@@ -39,15 +40,13 @@ class RegisteredApplicationTest {
         all[0] = "--spring.application.name=" + name;
         all[1] = "--server.address=127.0.0.1";
         all[2] = "--server.port=0";
-        all[3] = "--concord.client.endpoints=" + cluster.uri();
+        all[3] = "--concord.client.endpoints=" + store.address();
         return application.run(all);
     }
 
     @AfterEach
     void close() {
-        cluster.setUnavailable(false);
         shop.close();
-        cluster.close();
     }
 
     private static DiscoveryClient discovery(ConfigurableApplicationContext application) {
@@ -76,9 +75,9 @@ class RegisteredApplicationTest {
 
     @Test
     void an_application_that_starts_without_the_cluster_registers_later() {
-        cluster.setUnavailable(true);
+        var fault = store.makeUnavailable();
         var prices = start("prices", "--concord.client.timeout-millis=500");
-        cluster.setUnavailable(false);
+        fault.close();
 
         await().atMost(TIMEOUT)
                 .until(() -> discovery(shop).getInstances("prices").size() == 1);

@@ -2,12 +2,11 @@ package io.concord.spring.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.client.MemoryCluster;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.spring.boot.ConcordConnectionAutoConfiguration;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
@@ -20,26 +19,20 @@ import org.springframework.session.SessionRepository;
 import org.springframework.session.config.SessionRepositoryCustomizer;
 import org.springframework.session.web.http.SessionRepositoryFilter;
 
+@ConcordTest
 class AutoConfigurationTest {
     private static final AutoConfigurations CONFIGURATIONS = AutoConfigurations.of(
             ConcordConnectionAutoConfiguration.class,
             ConcordSessionAutoConfiguration.class,
             SessionAutoConfiguration.class);
 
-    private final MemoryCluster cluster;
     private final WebApplicationContextRunner application;
 
-    AutoConfigurationTest() throws IOException {
-        cluster = new MemoryCluster();
-        cluster.setUnavailable(true);
+    AutoConfigurationTest(EmbeddedConcord store) {
+        store.makeUnavailable();
         application = new WebApplicationContextRunner()
                 .withConfiguration(CONFIGURATIONS)
-                .withPropertyValues("concord.client.endpoints=" + cluster.uri());
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
+                .withPropertyValues("concord.client.endpoints=" + store.address());
     }
 
     @Test

@@ -53,6 +53,14 @@ public abstract class SessionContract {
         rival.setKeyPrefix(prefix);
     }
 
+    /** Returns a time to live that a test can wait for, or {@link #skip}. */
+    protected Duration shortTime() {
+        return SHORT;
+    }
+
+    /** Moves the time of the store ahead if that is possible. Otherwise the test waits for the result. */
+    protected void skip(Duration time) {}
+
     @AfterEach
     void close() {
         rival.destroy();
@@ -225,10 +233,12 @@ public abstract class SessionContract {
     void each_session_expires_after_its_own_interval_without_a_request() {
         var brief = saved(PRINCIPAL_NAME_INDEX_NAME, "alice");
         var endless = saved(PRINCIPAL_NAME_INDEX_NAME, "alice");
-        brief.setMaxInactiveInterval(SHORT);
+        brief.setMaxInactiveInterval(shortTime());
         endless.setMaxInactiveInterval(Duration.ofSeconds(-1));
         repository.save(brief);
         repository.save(endless);
+
+        skip(shortTime());
 
         await().atMost(TIMEOUT).until(() -> rival.findById(brief.getId()) == null);
 
@@ -255,8 +265,10 @@ public abstract class SessionContract {
         repository.save(deleted);
         repository.deleteById(deleted.getId());
         var expired = saved("cart", "pen");
-        expired.setMaxInactiveInterval(SHORT);
+        expired.setMaxInactiveInterval(shortTime());
         repository.save(expired);
+
+        skip(shortTime());
 
         await().atMost(TIMEOUT).until(() -> event(SessionExpiredEvent.class, expired) != null);
 

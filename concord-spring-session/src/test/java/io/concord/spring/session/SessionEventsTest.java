@@ -3,9 +3,9 @@ package io.concord.spring.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.client.MemoryCluster;
 import io.concord.client.UnavailableException;
-import java.io.IOException;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.session.MapSession;
 
+@ConcordTest
 class SessionEventsTest {
     private final Logger logger = Logger.getLogger(SessionEvents.class.getName());
     private final Lines log = new Lines();
@@ -31,9 +32,8 @@ class SessionEventsTest {
     }
 
     @Test
-    void an_interruption_is_logged_once_and_so_is_its_end() throws IOException {
-        try (var cluster = new MemoryCluster();
-                var concord = cluster.connect();
+    void an_interruption_is_logged_once_and_so_is_its_end(EmbeddedConcord store) {
+        try (var concord = store.connect();
                 var events = new SessionEvents(
                         new SessionStore(concord, new SessionKeys("sessions/")),
                         stored -> new MapSession(stored.id()),

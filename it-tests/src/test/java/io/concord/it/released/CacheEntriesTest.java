@@ -12,11 +12,11 @@ import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
-import io.concord.jcache.MemoryServer;
 import io.concord.jcache.operation.Exceptions;
 import io.concord.jcache.settings.ClientSettings;
-import io.concord.jcache.settings.ClusterAddress;
 import io.concord.jcache.transport.HttpStoreConnection;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
@@ -39,18 +39,20 @@ import org.springframework.cache.Cache;
  * Checks that the caches of today find and read entries that a release has stored. These are objects of applications; golden
  * files in concord-client cover simple types.
  */
+@ConcordTest
 class CacheEntriesTest {
     private static final Path ENTRIES = Path.of("src/test/resources/released/cache-entries.txt");
 
-    private final MemoryServer server;
+    private final EmbeddedConcord server;
     private final ConcordCachingProvider provider = new ConcordCachingProvider();
     private final CacheManager manager;
 
-    CacheEntriesTest() throws IOException {
-        server = new MemoryServer();
+    CacheEntriesTest(EmbeddedConcord server) {
+        this.server = server;
         var properties = new Properties();
         properties.setProperty("concord.client.serial-filter", "io.concord.it.released.*");
-        manager = provider.getCacheManager(URI.create(server.uri()), getClass().getClassLoader(), properties);
+        manager = provider.getCacheManager(
+                URI.create(server.address()), getClass().getClassLoader(), properties);
     }
 
     @BeforeEach
@@ -75,7 +77,12 @@ class CacheEntriesTest {
     }
 
     private HttpStoreConnection connection() {
-        return HttpStoreConnection.open(ClientSettings.of(ClusterAddress.parse(server.uri())), Exceptions::of);
+        return HttpStoreConnection.open(
+                ClientSettings.read(
+                        URI.create(server.address()),
+                        new Properties(),
+                        getClass().getClassLoader()),
+                Exceptions::of);
     }
 
     private static List<String> released() throws IOException {
@@ -86,7 +93,6 @@ class CacheEntriesTest {
     @AfterEach
     void stop() {
         provider.close();
-        server.close();
     }
 
     @Test

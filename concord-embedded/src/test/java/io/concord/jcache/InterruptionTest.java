@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.concord.core.operation.DataOperation;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.UnavailableException;
@@ -11,7 +13,6 @@ import io.concord.jcache.settings.NearSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -30,15 +31,22 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Threads that are interrupted while they wait for the cluster, and what happens after they have returned. */
+@ConcordTest
 class InterruptionTest {
-    private final SharedStore shared = new SharedStore();
-    private final WatchedConnection connection =
-            new WatchedConnection(shared.store().connect());
+    private final SharedStore shared;
+    private final WatchedConnection connection;
     private final List<Object> heard = new CopyOnWriteArrayList<>();
-    private final Cache<String, String> cache = cache(shared.closing(manager()));
+    private final Cache<String, String> cache;
 
     /** The same cache in another client. The first client must read what this one wrote before it can change it. */
-    private final Cache<String, String> ofAnother = cache(shared.manager());
+    private final Cache<String, String> ofAnother;
+
+    InterruptionTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+        connection = new WatchedConnection(shared.connect());
+        cache = cache(manager());
+        ofAnother = cache(shared.manager());
+    }
 
     private static Cache<String, String> cache(CacheManager manager) {
         return manager.createCache(
@@ -88,7 +96,7 @@ class InterruptionTest {
 
     @Test
     void neither_a_processor_nor_a_writer_runs_after_the_interrupted_caller_has_returned() {
-        var writing = shared.closing(manager())
+        var writing = manager()
                 .createCache(
                         "interrupted",
                         new MutableConfiguration<String, String>()
@@ -200,18 +208,8 @@ class InterruptionTest {
         return cache.unwrap(ConcordCache.class);
     }
 
-    private ConcordCacheManager manager() {
-        return (ConcordCacheManager) new ConcordCachingProvider((key, properties) -> {
-                    var sound = MemoryCachingProvider.environment(shared.store(), NearSettings.STANDARD);
-                    return new ManagerEnvironment(
-                            connection,
-                            sound.timeout(),
-                            sound.unreadableIsMiss(),
-                            sound.codecs(),
-                            sound.near(),
-                            Map.of());
-                })
-                .getCacheManager();
+    private CacheManager manager() {
+        return shared.manager(SharedStore.environment(connection, NearSettings.STANDARD));
     }
 
     private record Hearing(List<Object> heard) implements CacheWriter<String, String> {

@@ -2,6 +2,7 @@ package io.concord.jcache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import java.io.IOException;
@@ -21,18 +22,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the code in docs/jcache.md works. {@code RateLimitIT} tests that for rate limits. */
+@ConcordTest
 class JCacheDocumentTest {
     private static final Pattern CODE = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
     /**
-     * Registers a provider whose store is in memory. JCache looks for providers only once for each class loader, so this test has a
+     * Registers the provider. JCache looks for providers only once for each class loader, so this test has a
      * class loader of its own.
      */
     @BeforeEach
     void register() {
-        System.setProperty(Caching.JAVAX_CACHE_CACHING_PROVIDER, MemoryCachingProvider.class.getName());
+        System.setProperty(Caching.JAVAX_CACHE_CACHING_PROVIDER, ConcordCachingProvider.class.getName());
         Thread.currentThread().setContextClassLoader(new ClassLoader(loader) {});
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -18,11 +20,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Loads whose cache is closed, or whose loader fails. */
+@ConcordTest
 class AheadLoaderTest {
     private static final long TIMEOUT_SECONDS = 30;
 
-    private final SharedStore shared = new SharedStore();
+    private final SharedStore shared;
     private final BlockedLoader loader = new BlockedLoader();
+
+    AheadLoaderTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+    }
 
     @AfterEach
     void close() {

@@ -3,6 +3,8 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.VersionedValue;
 import java.lang.management.ManagementFactory;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the features of a cache that JSR-107 does not have: versions, asynchronous operations and concurrent writers. */
+@ConcordTest
 class ConcordCacheTest {
     private static final EntryProcessor<String, Integer, Integer> INCREMENT = (entry, arguments) -> {
         var next = (entry.exists() ? entry.getValue() : 0) + 1;
@@ -33,8 +36,13 @@ class ConcordCacheTest {
         return next;
     };
 
-    private final SharedStore shared = new SharedStore();
-    private final ConcordCache<String, Integer> cache = cache();
+    private final SharedStore shared;
+    private final ConcordCache<String, Integer> cache;
+
+    ConcordCacheTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+        cache = cache();
+    }
 
     @AfterEach
     void close() {

@@ -2,9 +2,9 @@ package io.concord.jcache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.jcache.event.EventRecorder;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.settings.NearSettings;
-import java.net.URI;
 import java.util.Map;
 import javax.cache.Cache;
 import javax.cache.configuration.FactoryBuilder;
@@ -18,11 +18,18 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Events for values that this version of the application cannot decode. They do not depend on whether such values are errors or
  * misses.
  */
+@ConcordTest
 class UndecodableListenersTest {
-    private final SharedStore shared = new SharedStore();
-    private final Cache<String, Integer> theirs = shared.manager()
-            .createCache("users", new MutableConfiguration<String, Integer>().setTypes(String.class, Integer.class));
+    private final SharedStore shared;
+    private final Cache<String, Integer> theirs;
     private final EventRecorder heard = new EventRecorder();
+
+    UndecodableListenersTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+        theirs = shared.manager()
+                .createCache(
+                        "users", new MutableConfiguration<String, Integer>().setTypes(String.class, Integer.class));
+    }
 
     @AfterEach
     void close() {
@@ -66,12 +73,10 @@ class UndecodableListenersTest {
     }
 
     private Cache<String, String> listeningCache(boolean unreadableIsMiss) {
-        var sound = MemoryCachingProvider.environment(shared.store(), NearSettings.STANDARD);
+        var sound = SharedStore.environment(shared.connect(), NearSettings.STANDARD);
         var environment = new ManagerEnvironment(
                 sound.connection(), sound.timeout(), unreadableIsMiss, sound.codecs(), sound.near(), Map.of());
-        var manager = new ConcordCachingProvider((key, properties) -> environment)
-                .getCacheManager(URI.create("concord://h1/"), null);
-        return shared.closing(manager)
+        return shared.manager(environment)
                 .createCache(
                         "users",
                         new MutableConfiguration<String, String>()

@@ -8,14 +8,16 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.settings.NearSettings;
 import io.concord.jcache.transport.StoreConnection;
 import io.concord.jcache.transport.WatchObserver;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import javax.cache.CacheManager;
@@ -26,10 +28,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Caches of several JVMs in one cluster. */
+@ConcordTest
 class CacheManagerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final SharedStore shared = new SharedStore();
+    private final SharedStore shared;
+
+    CacheManagerTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+    }
 
     @AfterEach
     void close() {
@@ -78,18 +85,13 @@ class CacheManagerTest {
     }
 
     private CompletionStage<Void> ping(RefusedException refusal) {
-        return shared.closing(over(new Cluster(CompletableFuture.failedFuture(refusal)))
-                        .getCacheManager())
+        return over(new Cluster(CompletableFuture.failedFuture(refusal)))
                 .unwrap(ConcordCaches.class)
                 .pingAsync();
     }
 
-    private ConcordCachingProvider over(StoreConnection connection) {
-        return new ConcordCachingProvider((key, properties) -> {
-            var environment = MemoryCachingProvider.environment(shared.store());
-            return new ManagerEnvironment(
-                    connection, environment.timeout(), false, environment.codecs(), environment.near(), Map.of());
-        });
+    private CacheManager over(StoreConnection connection) {
+        return shared.manager(SharedStore.environment(connection, NearSettings.STANDARD));
     }
 
     @Test
@@ -175,12 +177,12 @@ class CacheManagerTest {
 
     @Test
     void creating_a_cache_does_not_wait_for_a_cluster_that_does_not_answer() {
-        var provider = over(new Cluster(new CompletableFuture<>()));
+        var manager = over(new Cluster(new CompletableFuture<>()));
 
-        var cache = provider.getCacheManager().createCache("users", strings());
+        var cache = manager.createCache("users", strings());
 
         assertThat(cache.isClosed()).isFalse();
-        provider.close();
+        manager.close();
     }
 
     @Test

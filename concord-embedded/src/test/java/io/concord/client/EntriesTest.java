@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,25 +17,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Entries, transactions and watches. */
+@ConcordTest
 class EntriesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration BRIEF = Duration.ofMinutes(10);
     private static final Codec<Integer> NUMBERS =
             Codec.json(number -> number.toString().getBytes(), bytes -> Integer.valueOf(new String(bytes)));
 
-    private final MemoryCluster cluster;
+    private final EmbeddedConcord store;
     private final Concord concord;
     private final Entries<String> entries;
 
-    EntriesTest() throws IOException {
-        cluster = new MemoryCluster();
-        concord = cluster.connect();
-        entries = concord.entries();
+    EntriesTest(EmbeddedConcord store) {
+        this.store = store;
+        this.concord = store.connect();
+        this.entries = concord.entries();
     }
 
     @AfterEach
     void close() {
         concord.close();
-        cluster.close();
     }
 
     @Test
@@ -46,7 +48,7 @@ class EntriesTest {
         assertThat(read.value()).isEqualTo("good morning");
         assertThat(read.revision()).isEqualTo(second).isGreaterThan(first);
         assertThat(read.version()).isEqualTo(2);
-        assertThat(read.author()).isEqualTo("alice");
+        assertThat(read.author()).isEqualTo("embedded");
         assertThat(entries.delete("greeting")).isTrue();
         assertThat(entries.delete("greeting")).isFalse();
         assertThat(entries.get("greeting")).isEmpty();
@@ -66,13 +68,15 @@ class EntriesTest {
 
     @Test
     void an_entry_expires_after_its_time_to_live_which_can_be_changed() {
-        entries.put("short", "1", Ttl.of(Duration.ofMillis(50)));
-        entries.put("long", "1", Ttl.of(TIMEOUT));
+        entries.put("short", "1", Ttl.of(BRIEF));
+        entries.put("long", "1", Ttl.of(Duration.ofDays(1)));
 
-        await().atMost(TIMEOUT).until(() -> entries.get("short").isEmpty());
+        store.advance(BRIEF);
+        assertThat(entries.get("short")).isEmpty();
         assertThat(entries.touch("short", Ttl.never())).isFalse();
-        assertThat(entries.touch("long", Ttl.of(Duration.ofMillis(50)))).isTrue();
-        await().atMost(TIMEOUT).until(() -> entries.get("long").isEmpty());
+        assertThat(entries.touch("long", Ttl.of(BRIEF))).isTrue();
+        store.advance(BRIEF);
+        assertThat(entries.get("long")).isEmpty();
     }
 
     @Test
@@ -224,14 +228,14 @@ class EntriesTest {
 
     @Test
     void the_exception_for_an_unavailable_cluster_has_the_reason() {
-        cluster.setUnavailable(true);
-        try (var hasty = cluster.connect(Duration.ofSeconds(2))) {
+        store.makeUnavailable();
+        try (var hasty = store.client().timeout(Duration.ofSeconds(2)).connect()) {
             assertThatExceptionOfType(UnavailableException.class)
                     .isThrownBy(() -> hasty.entries().get("a"))
-                    .withMessageContaining("cluster-not-ready");
+                    .withMessageContaining("cluster-not-ready: a test has made this store unavailable");
             assertThatExceptionOfType(UnavailableException.class)
                     .isThrownBy(() -> hasty.entries().list("a").iterator())
-                    .withMessageContaining("cluster-not-ready");
+                    .withMessageContaining("cluster-not-ready: a test has made this store unavailable");
         }
     }
 }

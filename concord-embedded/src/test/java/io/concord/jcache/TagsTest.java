@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.settings.NearSettings;
@@ -27,13 +29,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Eviction by tag across several caches. */
+@ConcordTest
 class TagsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final SharedStore shared = new SharedStore();
-    private final CacheManager manager = shared.manager();
-    private final ConcordCache<String, String> products = cache(manager, "products");
-    private final ConcordCache<String, String> prices = cache(manager, "prices");
+    private final SharedStore shared;
+    private final CacheManager manager;
+    private final ConcordCache<String, String> products;
+    private final ConcordCache<String, String> prices;
+
+    TagsTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+        manager = shared.manager();
+        products = cache(manager, "products");
+        prices = cache(manager, "prices");
+    }
 
     @AfterEach
     void close() {
@@ -147,12 +157,12 @@ class TagsTest {
 
     @Test
     void a_read_keeps_the_tags_even_if_it_extends_the_ttl() {
-        var policy = AccessedExpiryPolicy.factoryOf(new javax.cache.expiry.Duration(TimeUnit.MINUTES, 1));
+        var policy = AccessedExpiryPolicy.factoryOf(javax.cache.expiry.Duration.ONE_HOUR);
         var rooms = cache(manager, "rooms", strings().setExpiryPolicyFactory(policy));
         rooms.putTagged("1", "red", Set.of("hotel"));
-        shared.pass(40_000);
+        shared.pass(TimeUnit.MINUTES.toMillis(40));
         rooms.get("1");
-        shared.pass(40_000);
+        shared.pass(TimeUnit.MINUTES.toMillis(40));
 
         assertThat(caches(manager).evictTag("hotel")).isEqualTo(1);
         assertThat(rooms.get("1")).isNull();

@@ -93,6 +93,7 @@ public final class RedeployedApplication implements Function<Map<String, String>
         var loader = getClass().getClassLoader();
         var properties = new Properties();
         properties.setProperty("concord.client.endpoints", settings.getOrDefault("cluster", ""));
+        properties.setProperty("concord.client.token", settings.getOrDefault("token", ""));
         properties.setProperty("concord.client.near-cache", "bounded");
         var manager = provider.getCacheManager(provider.getDefaultURI(), loader, properties);
         use(manager.createCache(CACHE, configuration()));

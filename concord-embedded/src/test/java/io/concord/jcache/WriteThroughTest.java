@@ -3,6 +3,8 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,13 +32,20 @@ import org.junit.jupiter.api.Timeout;
 
 /** When and how often a cache calls its writer, with several threads of one JVM and with another JVM. */
 @Timeout(60)
+@ConcordTest
 class WriteThroughTest {
-    private final SharedStore shared = new SharedStore();
+    private final SharedStore shared;
     private final Database database = new Database();
-    private final ConcordCache<String, String> cache = cache(new MutableConfiguration<String, String>()
-            .setWriteThrough(true)
-            .setCacheWriterFactory(new FactoryBuilder.SingletonFactory<>(database)));
-    private final ConcordCache<String, String> theirs = cache(new MutableConfiguration<>());
+    private final ConcordCache<String, String> cache;
+    private final ConcordCache<String, String> theirs;
+
+    WriteThroughTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+        cache = cache(new MutableConfiguration<String, String>()
+                .setWriteThrough(true)
+                .setCacheWriterFactory(new FactoryBuilder.SingletonFactory<>(database)));
+        theirs = cache(new MutableConfiguration<>());
+    }
 
     @AfterEach
     void close() {

@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.IndeterminateException;
-import io.concord.jcache.event.EventRecorder;
 import io.concord.jcache.settings.NearSettings;
-import java.net.URI;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.cache.Cache;
@@ -30,11 +29,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which reads a near cache answers, and what it discards because of the cache's own operations. */
+@ConcordTest
 class NearWiringTest {
-    private final SharedStore shared = new SharedStore();
-    private final WatchedConnection connection =
-            new WatchedConnection(shared.store().connect());
-    private final Cache<String, String> theirs = shared.manager().createCache("users", strings());
+    private final SharedStore shared;
+    private final WatchedConnection connection;
+    private final Cache<String, String> theirs;
+
+    NearWiringTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+        connection = new WatchedConnection(shared.connect());
+        theirs = shared.manager().createCache("users", strings());
+    }
 
     @AfterEach
     void close() {
@@ -262,8 +267,8 @@ class NearWiringTest {
     }
 
     /** A custom expiry policy. */
-    public static final class TenSecondsFromAccess implements ExpiryPolicy {
-        private static final Duration LIFETIME = new Duration(TimeUnit.SECONDS, 10);
+    public static final class TenMinutesFromAccess implements ExpiryPolicy {
+        private static final Duration LIFETIME = Duration.TEN_MINUTES;
 
         @Override
         public Duration getExpiryForCreation() {
@@ -284,7 +289,7 @@ class NearWiringTest {
     @Test
     void a_read_that_extends_the_ttl_goes_to_the_cluster() {
         var ours = manager(NearSettings.Mode.BOUNDED)
-                .createCache("users", strings().setExpiryPolicyFactory(TenSecondsFromAccess::new));
+                .createCache("users", strings().setExpiryPolicyFactory(TenMinutesFromAccess::new));
         ours.put("alice", "old");
         ours.get("alice");
         theirs.put("alice", "new");
@@ -305,10 +310,7 @@ class NearWiringTest {
 
     private CacheManager manager(NearSettings.Mode mode) {
         var near = new NearSettings(mode, java.time.Duration.ofHours(1), 100, 1_000_000);
-        var inMemory = MemoryCachingProvider.environment(shared.store(), near);
-        return new ConcordCachingProvider((key, properties) -> new ManagerEnvironment(
-                        connection, inMemory.timeout(), false, inMemory.codecs(), near, Map.of()))
-                .getCacheManager(URI.create("concord://h1/"), null);
+        return shared.manager(SharedStore.environment(connection, near));
     }
 
     private static MutableConfiguration<String, String> strings() {

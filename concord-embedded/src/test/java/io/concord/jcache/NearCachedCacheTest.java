@@ -3,7 +3,8 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.jcache.event.EventRecorder;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.settings.NearSettings;
 import java.time.Duration;
 import java.util.Map;
@@ -19,10 +20,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Near caches, while another JVM without one changes the same entries. */
+@ConcordTest
 class NearCachedCacheTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final SharedStore shared = new SharedStore();
+    private final SharedStore shared;
+
+    NearCachedCacheTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+    }
 
     @AfterEach
     void close() {

@@ -3,10 +3,11 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.settings.NearSettings;
-import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,10 +27,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Entries that this version of the application cannot decode, in a cache that treats them as absent. */
+@ConcordTest
 class UndecodableMissTest {
-    private final SharedStore shared = new SharedStore();
-    private final Cache<String, Integer> theirs = shared.manager()
-            .createCache("users", new MutableConfiguration<String, Integer>().setTypes(String.class, Integer.class));
+    private final SharedStore shared;
+    private final Cache<String, Integer> theirs;
+
+    UndecodableMissTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+        theirs = shared.manager()
+                .createCache(
+                        "users", new MutableConfiguration<String, Integer>().setTypes(String.class, Integer.class));
+    }
 
     @BeforeEach
     void put() {
@@ -180,11 +188,10 @@ class UndecodableMissTest {
     /** Creates a manager whose caches treat undecodable entries as absent. */
     private CacheManager manager(NearSettings.Mode mode) {
         var near = new NearSettings(mode, Duration.ofHours(1), 100, 1_000_000);
-        var known = MemoryCachingProvider.environment(shared.store(), near);
+        var known = SharedStore.environment(shared.connect(), near);
         var environment =
                 new ManagerEnvironment(known.connection(), known.timeout(), true, known.codecs(), near, Map.of());
-        return shared.closing(new ConcordCachingProvider((key, properties) -> environment)
-                .getCacheManager(URI.create("concord://h1/"), null));
+        return shared.manager(environment);
     }
 
     @SuppressWarnings("unchecked")

@@ -2,8 +2,11 @@ package io.concord.jcache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.net.URI;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -16,49 +19,57 @@ import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.Test;
 
 /** How many requests the operations send, and how often they call application code. */
+@ConcordTest
 class CostTest {
     private static final int ENTRIES = 2_000;
 
     /** Requests that are sent before the first answer arrives carry few operations. */
     private static final int REQUESTS_MAX = ENTRIES / 20;
 
+    private final EmbeddedConcord store;
+
+    CostTest(EmbeddedConcord store) {
+        this.store = store;
+    }
+
     @Test
     void many_entries_are_written_read_and_removed_with_few_http_1_requests() throws Exception {
-        try (var server = new MemoryServer();
+        try (var server = new CountedConnections(store.endpoint());
                 var provider = new ConcordCachingProvider();
                 var cache = cache(provider, server)) {
             var many = IntStream.range(0, ENTRIES).boxed().collect(Collectors.toMap(i -> "k" + i, i -> i));
-            int before = server.batches();
+            int before = batches(server);
 
             cache.putAll(many);
-            int put = server.batches();
+            int put = batches(server);
             assertThat(cache.getAll(many.keySet())).isEqualTo(many);
-            int got = server.batches();
+            int got = batches(server);
             cache.removeAll(many.keySet());
-            int removed = server.batches();
+            int removed = batches(server);
 
-            assertThat(Stream.of(put - before, got - put, removed - got)).allMatch(requests -> requests < REQUESTS_MAX);
-            assertThat(server.protocols()).containsExactly("HTTP/1.1");
+            assertThat(Stream.of(put - before, got - put, removed - got))
+                    .allMatch(requests -> requests > 0 && requests < REQUESTS_MAX);
+            assertThat(server.sent()).doesNotContain("HTTP/2").doesNotContainIgnoringCase("Upgrade:");
             assertThat(cache).isEmpty();
         }
     }
 
     @Test
     void remove_all_and_clear_take_one_operation_each() {
-        try (var shared = new SharedStore()) {
+        try (var shared = new SharedStore(store)) {
             var cache = cache(shared);
             var many = IntStream.range(0, ENTRIES).boxed().collect(Collectors.toMap(i -> "k" + i, i -> i));
             cache.putAll(many);
-            int before = shared.store().operations();
+            int before = shared.operations();
 
             cache.removeAll();
-            int removed = shared.store().operations();
+            int removed = shared.operations();
             cache.putAll(many);
-            int filled = shared.store().operations();
+            int filled = shared.operations();
             cache.clear();
 
             assertThat(removed - before).isEqualTo(1);
-            assertThat(shared.store().operations() - filled).isEqualTo(1);
+            assertThat(shared.operations() - filled).isEqualTo(1);
             assertThat(cache).isEmpty();
         }
     }
@@ -66,14 +77,14 @@ class CostTest {
     /** This is how Open Liberty replaces the entries of a session at the end of each request that has changed it. */
     @Test
     void replacing_a_recently_read_or_written_entry_takes_one_operation() {
-        try (var shared = new SharedStore()) {
+        try (var shared = new SharedStore(store)) {
             var cache = cache(shared);
             cache.put("session", 1);
-            int before = shared.store().operations();
+            int before = shared.operations();
 
             assertThat(cache.replace("session", 1, 2)).isTrue();
             assertThat(cache.replace("session", 2, 3)).isTrue();
-            assertThat(shared.store().operations() - before).isEqualTo(2);
+            assertThat(shared.operations() - before).isEqualTo(2);
 
             assertThat(cache.replace("session", 2, 4)).isFalse();
             assertThat(cache.get("session")).isEqualTo(3);
@@ -82,7 +93,7 @@ class CostTest {
 
     @Test
     void replace_fails_if_another_client_has_changed_the_value_meanwhile() {
-        try (var shared = new SharedStore()) {
+        try (var shared = new SharedStore(store)) {
             var cache = cache(shared);
             var other = cache(shared);
             cache.put("session", 1);
@@ -100,7 +111,7 @@ class CostTest {
 
     @Test
     void in_one_jvm_a_processor_runs_once_for_each_concurrent_invocation() throws Exception {
-        try (var shared = new SharedStore()) {
+        try (var shared = new SharedStore(store)) {
             var cache = cache(shared);
             var runs = new AtomicInteger();
 
@@ -136,8 +147,17 @@ class CostTest {
         return shared.manager().createCache("costs", configuration());
     }
 
-    private static Cache<String, Integer> cache(ConcordCachingProvider provider, MemoryServer server) {
-        return provider.getCacheManager(URI.create(server.uri()), null).createCache("costs", configuration());
+    /** Returns a cache that sends each batch as a request of its own. */
+    private Cache<String, Integer> cache(ConcordCachingProvider provider, CountedConnections server) {
+        var properties = new Properties();
+        properties.setProperty("concord.client.token", store.token());
+        properties.setProperty("concord.client.standing-connection", "false");
+        return provider.getCacheManager(URI.create(server.uri()), null, properties)
+                .createCache("costs", configuration());
+    }
+
+    private static int batches(CountedConnections server) {
+        return server.sent().split("POST /v1/batch", -1).length - 1;
     }
 
     private static MutableConfiguration<String, Integer> configuration() {

@@ -8,7 +8,9 @@ import static org.awaitility.Awaitility.await;
 import io.concord.client.Codec;
 import io.concord.client.Concord;
 import io.concord.client.Entries;
-import io.concord.client.MemoryCluster;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.embedded.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +24,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@ConcordTest
 class StoredConfigTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String PREFIX = "config/shop/";
     private static final String COPY = "copies/config%2Fshop%2F.properties";
 
-    private final MemoryCluster cluster = new MemoryCluster();
-    private final Concord concord = cluster.connect();
-    private final Entries<String> entries = concord.entries();
+    private final EmbeddedConcord store;
+    private final Concord concord;
+    private final Entries<String> entries;
     private final List<String> news = new CopyOnWriteArrayList<>();
     private Duration timeout = TIMEOUT;
 
@@ -37,12 +40,15 @@ class StoredConfigTest {
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
-    StoredConfigTest() throws IOException {}
+    StoredConfigTest(EmbeddedConcord store) {
+        this.store = store;
+        concord = store.client().timeout(TIMEOUT).connect();
+        entries = concord.entries();
+    }
 
     @AfterEach
     void close() {
         concord.close();
-        cluster.close();
     }
 
     private StoredConfig open(boolean isOptional) {
@@ -50,7 +56,7 @@ class StoredConfigTest {
     }
 
     private StoredConfig open(String prefix, boolean isOptional) {
-        var client = Concord.builder().endpoints(cluster.uri()).timeout(timeout);
+        var client = Concord.builder().endpoints(store.address()).timeout(timeout);
         var copies = Optional.of(directory.resolve("copies"));
         var config = StoredConfig.open(client, prefix, copies, isOptional, Duration.ofMillis(100));
         config.addListener(new ConfigListener() {
@@ -70,9 +76,9 @@ class StoredConfigTest {
     }
 
     /** Cuts the cluster off from clients, which do not wait for it any longer. */
-    private void cutOff() {
-        cluster.setUnavailable(true);
+    private Fault cutOff() {
         timeout = Duration.ofSeconds(1);
+        return store.makeUnavailable();
     }
 
     private static String value(StoredConfig config, String name) {
@@ -95,7 +101,7 @@ class StoredConfigTest {
             entries.delete(PREFIX + "greeting");
             await().atMost(TIMEOUT).until(() -> config.entries().isEmpty() && news.size() == 2);
 
-            assertThat(news).containsExactly("greeting hello good morning alice", "greeting good morning - ");
+            assertThat(news).containsExactly("greeting hello good morning embedded", "greeting good morning - ");
         }
     }
 
@@ -129,14 +135,14 @@ class StoredConfigTest {
         long revision = entries.put(PREFIX + "%dev.a key/with=signs", text);
         open(false).close();
 
-        cutOff();
+        var fault = cutOff();
         try (var config = open(false)) {
             assertThat(config.isStale()).isTrue();
             assertThat(value(config, "%dev.a key/with=signs")).isEqualTo(text);
             assertThat(config.revision()).isEqualTo(revision);
             await().atMost(TIMEOUT).until(() -> news.contains("stale"));
 
-            cluster.setUnavailable(false);
+            fault.close();
             entries.put(PREFIX + "%dev.a key/with=signs", "new");
 
             await().atMost(TIMEOUT).until(() -> news.contains("up to date"));
@@ -165,11 +171,11 @@ class StoredConfigTest {
         entries.put(PREFIX + "greeting", "hello");
         timeout = Duration.ofSeconds(3);
         try (var config = open(false)) {
-            cluster.setUnavailable(true);
+            var fault = store.makeUnavailable();
             await().atMost(TIMEOUT).until(() -> news.contains("stale"));
             assertThat(value(config, "greeting")).isEqualTo("hello");
 
-            cluster.setUnavailable(false);
+            fault.close();
             entries.put(PREFIX + "greeting", "good morning");
 
             await().atMost(TIMEOUT)
@@ -179,17 +185,17 @@ class StoredConfigTest {
 
     @Test
     void without_cluster_and_copy_only_an_optional_configuration_begins() {
-        cutOff();
+        var fault = cutOff();
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> open(false))
                 .withMessageContainingAll(
                         "below 'config/shop/' cannot be read",
-                        ": cluster-not-ready: the node is cut off",
+                        ": cluster-not-ready: a test has made this store unavailable",
                         "no saved copy");
         try (var config = open(true)) {
             assertThat(config.entries()).isEmpty();
-            cluster.setUnavailable(false);
+            fault.close();
             entries.put(PREFIX + "greeting", "hello");
             await().atMost(TIMEOUT).until(() -> value(config, "greeting").equals("hello"));
         }

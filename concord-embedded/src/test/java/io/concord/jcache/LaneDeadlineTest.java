@@ -3,13 +3,15 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.settings.NearSettings;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.cache.Cache;
@@ -22,14 +24,16 @@ import org.junit.jupiter.api.Timeout;
 
 /** The wait for earlier changes of the same key counts towards the timeout of an operation. */
 @Timeout(60)
+@ConcordTest
 class LaneDeadlineTest {
-    private static final Duration TIMEOUT = Duration.ofMillis(300);
-
-    private final SharedStore shared = new SharedStore();
-    private final WatchedConnection connection =
-            new WatchedConnection(shared.store().connect());
+    private final SharedStore shared;
+    private final WatchedConnection connection;
     private final Journal journal = new Journal();
-    private final ConcordCache<String, String> cache = cache();
+
+    LaneDeadlineTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+        connection = new WatchedConnection(shared.connect());
+    }
 
     @AfterEach
     void close() {
@@ -38,6 +42,7 @@ class LaneDeadlineTest {
 
     @Test
     void a_change_that_waits_too_long_for_its_turn_is_unavailable_and_not_written_through() {
+        var cache = cache(Duration.ofMillis(300));
         cache.put("alice", "0");
         var answers = connection.holdAnswers();
         var first = cache.putAsync("alice", "1").toCompletableFuture();
@@ -60,6 +65,8 @@ class LaneDeadlineTest {
 
     @Test
     void an_operation_has_only_the_time_that_is_left_after_its_wait() {
+        var timeout = Duration.ofSeconds(30);
+        var cache = cache(timeout);
         cache.put("alice", "0");
         var answers = connection.holdAnswers();
         var first = cache.putAsync("alice", "1").toCompletableFuture();
@@ -67,33 +74,35 @@ class LaneDeadlineTest {
         answers.complete(null);
         CompletableFuture.allOf(first, second).join();
 
-        assertThat(connection.left()).hasSize(3).startsWith(TIMEOUT, TIMEOUT);
-        assertThat(connection.left().get(2)).isLessThan(TIMEOUT);
+        assertThat(connection.left()).hasSize(3).startsWith(timeout, timeout);
+        assertThat(connection.left().get(2)).isLessThan(timeout);
     }
 
     @Test
     void the_requests_of_an_update_share_a_deadline_that_excludes_the_processors_time() {
+        var timeout = Duration.ofSeconds(2);
+        var cache = cache(timeout);
         cache.put("alice", "0");
         connection.left().clear();
 
         cache.invoke("alice", (entry, arguments) -> {
             long since = System.nanoTime();
-            while (System.nanoTime() - since < TIMEOUT.toNanos()) {
+            while (System.nanoTime() - since < timeout.toNanos()) {
                 Thread.onSpinWait();
             }
             entry.setValue("1");
             return "";
         });
 
-        assertThat(connection.left()).hasSize(2).first().isEqualTo(TIMEOUT);
-        assertThat(connection.left().get(1)).isPositive().isLessThan(TIMEOUT);
+        assertThat(connection.left()).hasSize(2).first().isEqualTo(timeout);
+        assertThat(connection.left().get(1)).isPositive().isLessThan(timeout);
     }
 
     @SuppressWarnings("unchecked")
-    private ConcordCache<String, String> cache() {
-        var provider = new ConcordCachingProvider(
-                (key, properties) -> MemoryCachingProvider.environment(connection, NearSettings.STANDARD, TIMEOUT));
-        return shared.closing(provider.getCacheManager(URI.create("concord://h1/"), null))
+    private ConcordCache<String, String> cache(Duration timeout) {
+        var known = SharedStore.environment(connection, NearSettings.STANDARD);
+        return shared.manager(
+                        new ManagerEnvironment(connection, timeout, false, known.codecs(), known.near(), Map.of()))
                 .createCache(
                         "written",
                         new MutableConfiguration<String, String>()

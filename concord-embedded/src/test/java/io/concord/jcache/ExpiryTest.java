@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
 import io.concord.core.operation.DataOperation;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.jcache.settings.NearSettings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -22,12 +25,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Expiry policies, measured with the clock of the store. */
+@ConcordTest
 class ExpiryTest {
-    private static final Duration MINUTE = new Duration(TimeUnit.MINUTES, 1);
-    private static final long HALF = 30_000;
-    private static final long MORE = 40_000;
+    private static final Duration HOUR = Duration.ONE_HOUR;
+    private static final long HALF = TimeUnit.MINUTES.toMillis(30);
+    private static final long MORE = TimeUnit.MINUTES.toMillis(40);
 
-    private final SharedStore shared = new SharedStore();
+    private final SharedStore shared;
+
+    ExpiryTest(EmbeddedConcord store) {
+        shared = new SharedStore(store);
+    }
 
     @AfterEach
     void close() {
@@ -52,10 +60,9 @@ class ExpiryTest {
     /** Containers create their caches without a policy, for example for sessions and logins. */
     @Test
     void a_cache_without_a_policy_uses_the_ttl_of_its_namespace() {
-        shared.store()
-                .connect()
+        shared.connect()
                 .write(new DataOperation.CreateNamespace(
-                        new Namespace("sessions"), Optional.of(new NamespaceSettings(60_000, 0, 0)), false))
+                        new Namespace("sessions"), Optional.of(new NamespaceSettings(2 * HALF, 0, 0)), false))
                 .toCompletableFuture()
                 .join();
         var cache = shared.manager().createCache("sessions", silent());
@@ -70,15 +77,14 @@ class ExpiryTest {
 
     @Test
     void a_cache_without_a_policy_uses_the_ttl_that_is_configured_for_its_name() {
-        var known = MemoryCachingProvider.environment(shared.store());
-        var provider = new ConcordCachingProvider((key, properties) -> new ManagerEnvironment(
+        var known = SharedStore.environment(shared.connect(), NearSettings.STANDARD);
+        var manager = shared.manager(new ManagerEnvironment(
                 known.connection(),
                 known.timeout(),
                 false,
                 known.codecs(),
                 known.near(),
-                Map.of("sessions", java.time.Duration.ofMinutes(1))));
-        var manager = shared.closing(provider.getCacheManager());
+                Map.of("sessions", java.time.Duration.ofHours(1))));
         var sessions = manager.createCache("sessions", silent());
         var users = manager.createCache("users", silent());
         sessions.put("alice", "1");
@@ -87,7 +93,7 @@ class ExpiryTest {
         shared.pass(HALF);
         sessions.put("alice", "2");
         shared.pass(MORE);
-        assertThat(sessions.get("alice")).as("it was written half a minute ago").isEqualTo("2");
+        assertThat(sessions.get("alice")).as("it was written 40 minutes ago").isEqualTo("2");
         shared.pass(MORE);
 
         assertThat(sessions.get("alice")).isNull();
@@ -96,7 +102,7 @@ class ExpiryTest {
 
     @Test
     void the_created_policy_counts_from_the_creation() {
-        var cache = cache(CreatedExpiryPolicy.factoryOf(MINUTE));
+        var cache = cache(CreatedExpiryPolicy.factoryOf(HOUR));
 
         shared.pass(HALF);
         cache.put("alice", "reader");
@@ -108,7 +114,7 @@ class ExpiryTest {
 
     @Test
     void the_modified_policy_counts_from_the_last_write() {
-        var cache = cache(ModifiedExpiryPolicy.factoryOf(MINUTE));
+        var cache = cache(ModifiedExpiryPolicy.factoryOf(HOUR));
 
         shared.pass(HALF);
         cache.put("alice", "reader");
@@ -121,7 +127,7 @@ class ExpiryTest {
 
     @Test
     void the_accessed_policy_counts_from_the_last_read_and_not_from_a_write() {
-        var cache = cache(AccessedExpiryPolicy.factoryOf(MINUTE));
+        var cache = cache(AccessedExpiryPolicy.factoryOf(HOUR));
 
         shared.pass(HALF);
         assertThat(cache.get("alice")).isEqualTo("admin");
@@ -135,7 +141,7 @@ class ExpiryTest {
 
     @Test
     void the_touched_policy_counts_from_the_last_read_or_write() {
-        var cache = cache(TouchedExpiryPolicy.factoryOf(MINUTE));
+        var cache = cache(TouchedExpiryPolicy.factoryOf(HOUR));
 
         shared.pass(MORE);
         cache.put("alice", "reader");
@@ -154,13 +160,13 @@ class ExpiryTest {
     void all_standard_policies_take_the_same_number_of_operations() {
         for (var policy : new ExpiryPolicy[] {
             new EternalExpiryPolicy(),
-            new CreatedExpiryPolicy(MINUTE),
-            new ModifiedExpiryPolicy(MINUTE),
-            new AccessedExpiryPolicy(MINUTE),
-            new TouchedExpiryPolicy(MINUTE)
+            new CreatedExpiryPolicy(HOUR),
+            new ModifiedExpiryPolicy(HOUR),
+            new AccessedExpiryPolicy(HOUR),
+            new TouchedExpiryPolicy(HOUR)
         }) {
             var cache = cache(() -> policy);
-            int before = shared.store().operations();
+            int before = shared.operations();
 
             cache.put("alice", "reader");
             cache.get("alice");
@@ -168,7 +174,7 @@ class ExpiryTest {
             cache.putIfAbsent("alice", "reader");
             cache.replace("alice", "reader");
 
-            assertThat(shared.store().operations() - before).isEqualTo(6);
+            assertThat(shared.operations() - before).isEqualTo(6);
         }
     }
 
@@ -182,7 +188,7 @@ class ExpiryTest {
 
             @Override
             public Duration getExpiryForAccess() {
-                return MINUTE;
+                return Duration.TEN_MINUTES;
             }
 
             @Override
@@ -193,9 +199,9 @@ class ExpiryTest {
 
         shared.pass(Duration.ONE_HOUR.getAdjustedTime(0) + 1);
         cache.put("alice", "reader");
-        shared.pass(MINUTE.getAdjustedTime(0) + 1);
+        shared.pass(Duration.TEN_MINUTES.getAdjustedTime(0) + 1);
         assertThat(cache.get("alice")).isEqualTo("reader");
-        shared.pass(MINUTE.getAdjustedTime(0) + 1);
+        shared.pass(Duration.TEN_MINUTES.getAdjustedTime(0) + 1);
 
         assertThat(cache.get("alice")).isNull();
     }

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.core.model.Key;
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
@@ -27,26 +28,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.cache.Caching;
 import javax.management.ObjectName;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application that starts and stops in a running JVM, as in an application server, leaves nothing behind. */
+@ConcordTest
 class RedeployTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final MemoryServer cluster;
+    private final EmbeddedConcord store;
     /** The ids of the threads, because a reference to a thread that ends slowly would keep its application in memory. */
     private final Set<Long> before = threads();
 
-    RedeployTest() throws IOException {
-        cluster = new MemoryServer();
-    }
-
-    @AfterEach
-    void close() {
-        cluster.close();
+    RedeployTest(EmbeddedConcord store) {
+        this.store = store;
     }
 
     @ParameterizedTest
@@ -121,7 +117,9 @@ class RedeployTest {
                     (Function<Map<String, String>, Runnable>) loader.loadClass(RedeployedApplication.class.getName())
                             .getConstructor()
                             .newInstance();
-            return inContext(loader, application.apply(Map.of("cluster", cluster.uri(), "closing", closing)));
+            return inContext(
+                    loader,
+                    application.apply(Map.of("cluster", store.endpoint(), "token", store.token(), "closing", closing)));
         } finally {
             thread.setContextClassLoader(ours);
         }
@@ -190,8 +188,15 @@ class RedeployTest {
                 .filter(thread -> thread.getName().startsWith("concord-")
                         || thread.getName().startsWith("HttpClient-")
                         || thread.getName().startsWith("CompletableFutureDelay"))
+                .filter(thread -> !isOfStore(thread))
                 .map(Thread::getId)
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean isOfStore(Thread thread) {
+        var loader = thread.getContextClassLoader();
+        return thread.getName().startsWith("concord-embedded")
+                || (loader != null && loader.getClass().getPackage() == EmbeddedConcord.class.getPackage());
     }
 
     private static URL[] all() {

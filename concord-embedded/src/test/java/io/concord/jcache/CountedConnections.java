@@ -1,20 +1,27 @@
 package io.concord.jcache;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
-/** A proxy between a client and a server that counts the client's connections until the client closes them. */
+/** A proxy between a client and a server that counts the client's connections until the client closes them, and records its requests. */
 final class CountedConnections implements AutoCloseable {
     private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final List<ByteArrayOutputStream> sent = new CopyOnWriteArrayList<>();
     private final int target;
 
     CountedConnections(String server) throws IOException {
@@ -28,6 +35,13 @@ final class CountedConnections implements AutoCloseable {
 
     int open() {
         return open.size();
+    }
+
+    /** Returns the bytes that the client has sent, one connection after the other. */
+    String sent() {
+        return sent.stream()
+                .map(bytes -> bytes.toString(StandardCharsets.ISO_8859_1))
+                .collect(Collectors.joining());
     }
 
     @Override
@@ -44,12 +58,14 @@ final class CountedConnections implements AutoCloseable {
             while (true) {
                 var client = socket.accept();
                 open.add(client);
+                var requests = new ByteArrayOutputStream();
+                sent.add(requests);
                 var server = new Socket(InetAddress.getLoopbackAddress(), target);
                 threads.execute(() -> {
-                    pass(client, server);
+                    pass(client, server, requests);
                     open.remove(client);
                 });
-                threads.execute(() -> pass(server, client));
+                threads.execute(() -> pass(server, client, OutputStream.nullOutputStream()));
             }
         } catch (IOException e) {
             // The socket was closed, so no more connections arrive.
@@ -57,10 +73,14 @@ final class CountedConnections implements AutoCloseable {
     }
 
     /** Forwards data until one side closes its stream, and then closes the other. */
-    private static void pass(Socket from, Socket to) {
+    private static void pass(Socket from, Socket to, OutputStream copy) {
         try (var in = from.getInputStream();
                 var out = to.getOutputStream()) {
-            in.transferTo(out);
+            var buffer = new byte[8_192];
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                copy.write(buffer, 0, count);
+                out.write(buffer, 0, count);
+            }
         } catch (IOException e) {
             // One side has closed the connection, so this closes the other one, too.
         }

@@ -3,6 +3,8 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import java.io.Closeable;
 import java.net.URI;
@@ -20,15 +22,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A closed client closes all its connections, even idle ones, without waiting for garbage collection. */
+@ConcordTest
 class ConnectionsTest {
     /** Much less than the 20 minutes for which the JDK keeps an idle connection. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    private final EmbeddedConcord store;
+
+    ConnectionsTest(EmbeddedConcord store) {
+        this.store = store;
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"off", "bounded"})
     void closing_a_provider_closes_its_connections(String nearCache) throws Exception {
-        try (var server = new MemoryServer();
-                var connections = new CountedConnections(server.uri())) {
+        try (var connections = new CountedConnections(store.endpoint())) {
             var provider = new ConcordCachingProvider();
             use(provider, connections.uri(), nearCache);
             assertThat(connections.open()).isPositive();
@@ -41,9 +49,8 @@ class ConnectionsTest {
 
     @Test
     void closing_a_provider_keeps_the_connections_of_another_one() throws Exception {
-        try (var server = new MemoryServer();
-                var connections = new CountedConnections(server.uri());
-                var others = new CountedConnections(server.uri());
+        try (var connections = new CountedConnections(store.endpoint());
+                var others = new CountedConnections(store.endpoint());
                 var provided = new ConcordCachingProvider()) {
             var provider = new ConcordCachingProvider();
             use(provider, connections.uri(), "off");
@@ -76,9 +83,10 @@ class ConnectionsTest {
     }
 
     @SuppressWarnings("unchecked")
-    private static void use(ConcordCachingProvider provider, String uri, String nearCache) {
+    private void use(ConcordCachingProvider provider, String uri, String nearCache) {
         var properties = new Properties();
         properties.setProperty("concord.client.near-cache", nearCache);
+        properties.setProperty("concord.client.token", store.token());
         ConcordCache<String, String> cache = provider.getCacheManager(URI.create(uri), null, properties)
                 .createCache(
                         "users",

@@ -1,0 +1,36 @@
+package io.concord.spring;
+
+import io.concord.jcache.WrappingProvider;
+import io.concord.jcache.transport.StoreConnection;
+import java.util.Properties;
+import java.util.function.UnaryOperator;
+import javax.cache.CacheManager;
+
+/** A manager of the JCache client that uses the store of the running {@code @ConcordTest}. */
+final class EmbeddedManager implements AutoCloseable {
+    private final WrappingProvider provider;
+    private final CacheManager manager;
+
+    EmbeddedManager() {
+        this(UnaryOperator.identity());
+    }
+
+    /** @param between wraps the connection to the store */
+    EmbeddedManager(UnaryOperator<StoreConnection> between) {
+        provider = new WrappingProvider(between);
+        var properties = new Properties();
+        properties.setProperty("concord.client.timeout-millis", "30000");
+        properties.setProperty(
+                "concord.client.serial-filter", "io.concord.spring.shop.*;kotlin.collections.IndexedValue");
+        manager = provider.getCacheManager(null, null, properties);
+    }
+
+    CacheManager manager() {
+        return manager;
+    }
+
+    @Override
+    public void close() {
+        provider.close();
+    }
+}
