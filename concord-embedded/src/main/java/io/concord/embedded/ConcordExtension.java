@@ -1,5 +1,8 @@
 package io.concord.embedded;
 
+import java.lang.reflect.Constructor;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.jupiter.api.extension.TestInstancePreDestroyCallback;
 import io.concord.client.Concord;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +23,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 final class ConcordExtension
         implements BeforeAllCallback,
                 TestInstancePreConstructCallback,
+TestInstancePostProcessor,
+TestInstancePreDestroyCallback,
                 BeforeEachCallback,
                 AfterEachCallback,
                 ParameterResolver {
@@ -46,6 +51,17 @@ final class ConcordExtension
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
         scope(context);
+    }
+
+    @Override
+    public void postProcessTestInstance(Object instance, ExtensionContext context) {
+        scope(context).constructed(instance);
+    }
+
+    /** Closes the clients of the constructors. Otherwise their candidates would take part in later tests. */
+    @Override
+    public void preDestroyTestInstance(ExtensionContext context) {
+        TestInstancePreDestroyCallback.preDestroyTestInstances(context, scope(context)::closeClientsOf);
     }
 
     @Override
@@ -77,7 +93,11 @@ final class ConcordExtension
             return store;
         }
         var client = store.connect();
-        context.getStore(NAMESPACE).put(client, new Closing<>(client));
+        if (parameter.getDeclaringExecutable() instanceof Constructor<?>) {
+            scope(context).addToNextInstance(client);
+        } else {
+            context.getStore(NAMESPACE).put(client, new Closing<>(client));
+        }
         return client;
     }
 

@@ -1,5 +1,7 @@
 package io.concord.embedded;
 
+import io.concord.client.Concord;
+import java.util.IdentityHashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,8 @@ final class TestScope implements AutoCloseable {
 
     // Guarded by this.
     private final List<EmbeddedConcord> owned = new ArrayList<>();
+    private final List<Concord> ofNextInstance = new ArrayList<>();
+    private final IdentityHashMap<Object, List<Concord>> ofInstances = new IdentityHashMap<>();
     private @Nullable EmbeddedConcord store;
 
     private volatile boolean closed;
@@ -81,6 +85,20 @@ final class TestScope implements AutoCloseable {
     synchronized void use(EmbeddedConcord ofContext) {
         owned.remove(ofContext);
         store = ofContext;
+    }
+
+    /** Notes a client that the constructor of a test class gets. */
+    synchronized void addToNextInstance(Concord client) {
+        ofNextInstance.add(client);
+    }
+
+    synchronized void constructed(Object instance) {
+        ofInstances.put(instance, List.copyOf(ofNextInstance));
+        ofNextInstance.clear();
+    }
+
+    synchronized void closeClientsOf(Object instance) {
+        Optional.ofNullable(ofInstances.remove(instance)).ifPresent(clients -> clients.forEach(Concord::close));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.concord.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.concord.client.Instance;
 import io.concord.client.Concord;
 import io.concord.client.Entry;
 import io.concord.jcache.ConcordCachingProvider;
@@ -49,6 +50,13 @@ class ConcordExtensionTest {
 
         store.cutOff(shared);
         store.makeUnavailable();
+    }
+
+    @RepeatedTest(2)
+    void the_client_of_a_constructor_ends_with_its_test() {
+        assertThat(shared.services().instances("cart")).isEmpty();
+
+        shared.services().register(new Instance("cart", "127.0.0.1", 8080));
     }
 
     @RepeatedTest(2)
