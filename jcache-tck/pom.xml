@@ -10,7 +10,7 @@
 
   <artifactId>jcache-tck</artifactId>
   <name>Concord JCache TCK</name>
-  <description>The JSR-107 TCK against a cluster of three real servers.</description>
+  <description>The JSR-107 TCK against the embedded server, and against a cluster of three servers.</description>
 
   <properties>
     <tck.reports>${project.build.directory}/tck-reports</tck.reports>
@@ -20,6 +20,11 @@
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-jcache-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -86,59 +91,93 @@
     <plugins>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <!-- Clears the selection by tags, because the tests of the TCK have none. tck.skip decides whether they run. -->
+        <!-- Clears the selection by tags, because the tests of the TCK have none. tck.skip decides whether they run on the cluster. -->
         <configuration>
-          <skipITs>${tck.skip}</skipITs>
           <groups combine.self="override"/>
           <excludedGroups combine.self="override"/>
+          <dependenciesToScan>
+            <dependency>javax.cache:cache-tests:jar:tests</dependency>
+          </dependenciesToScan>
+          <includes>
+            <include>**/*Test.java</include>
+            <include>**/*Test1.java</include>
+          </includes>
+          <excludes>
+            <exclude>**/annotation/*Test.java</exclude>
+          </excludes>
+          <systemPropertyVariables>
+            <javax.cache.CacheManager>io.concord.jcache.ConcordCacheManager</javax.cache.CacheManager>
+            <javax.cache.Cache>io.concord.jcache.api.ConcordCache</javax.cache.Cache>
+            <javax.cache.Cache.Entry>javax.cache.Cache$Entry</javax.cache.Cache.Entry>
+            <java.net.preferIPv4Stack>true</java.net.preferIPv4Stack>
+            <org.jsr107.tck.support.server.address>127.0.0.1</org.jsr107.tck.support.server.address>
+          </systemPropertyVariables>
+          <!-- The shell that runs the build may have these variables for another cluster. -->
+          <excludedEnvironmentVariables>
+            <excludedEnvironmentVariable>CONCORD_ENDPOINTS</excludedEnvironmentVariable>
+            <excludedEnvironmentVariable>CONCORD_TOKEN</excludedEnvironmentVariable>
+          </excludedEnvironmentVariables>
         </configuration>
+        <!-- After each run, another execution checks how many tests ran, because the TCK also succeeds if it finds no tests. -->
         <executions>
           <execution>
-            <id>tck</id>
+            <id>embedded</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
             <configuration>
-              <dependenciesToScan>
-                <dependency>javax.cache:cache-tests:jar:tests</dependency>
-              </dependenciesToScan>
-              <includes>
-                <include>**/*Test.java</include>
-                <include>**/*Test1.java</include>
-              </includes>
-              <excludes>
-                <exclude>**/annotation/*Test.java</exclude>
-              </excludes>
               <systemPropertyVariables>
-                <liberty.home>${liberty.install}/wlp</liberty.home>
-                <javax.cache.CacheManager>io.concord.jcache.ConcordCacheManager</javax.cache.CacheManager>
-                <javax.cache.Cache>io.concord.jcache.api.ConcordCache</javax.cache.Cache>
-                <javax.cache.Cache.Entry>javax.cache.Cache$Entry</javax.cache.Cache.Entry>
-                <java.net.preferIPv4Stack>true</java.net.preferIPv4Stack>
-                <org.jsr107.tck.support.server.address>127.0.0.1</org.jsr107.tck.support.server.address>
+                <tck.store>embedded</tck.store>
               </systemPropertyVariables>
-              <!-- The shell that runs the build may have these variables for another cluster. -->
-              <excludedEnvironmentVariables>
-                <excludedEnvironmentVariable>CONCORD_ENDPOINTS</excludedEnvironmentVariable>
-                <excludedEnvironmentVariable>CONCORD_TOKEN</excludedEnvironmentVariable>
-              </excludedEnvironmentVariables>
-              <reportsDirectory>${tck.reports}</reportsDirectory>
+              <reportsDirectory>${tck.reports}/embedded</reportsDirectory>
             </configuration>
           </execution>
-          <!-- Checks how many tests ran, because the TCK also succeeds if it finds no tests. -->
           <execution>
-            <id>count</id>
+            <id>count-embedded</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
             <configuration>
+              <dependenciesToScan combine.self="override"/>
               <includes>
                 <include>**/TckReportIT.java</include>
               </includes>
               <systemPropertyVariables>
-                <tck.reports>${tck.reports}</tck.reports>
+                <tck.reports>${tck.reports}/embedded</tck.reports>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>cluster</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <skipITs>${tck.skip}</skipITs>
+              <systemPropertyVariables>
+                <tck.store>cluster</tck.store>
+                <liberty.home>${liberty.install}/wlp</liberty.home>
+              </systemPropertyVariables>
+              <reportsDirectory>${tck.reports}/cluster</reportsDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>count-cluster</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <skipITs>${tck.skip}</skipITs>
+              <dependenciesToScan combine.self="override"/>
+              <includes>
+                <include>**/TckReportIT.java</include>
+              </includes>
+              <systemPropertyVariables>
+                <tck.reports>${tck.reports}/cluster</tck.reports>
               </systemPropertyVariables>
             </configuration>
           </execution>

@@ -6,6 +6,7 @@ import io.concord.cli.dev.cluster.ServerCertificates;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.FreePorts;
+import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,12 +20,11 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Starts three servers before the first test of a JVM if {@code liberty.home} is set, and stops them when the JVM ends, whatever
- * the result of the tests. The client finds the servers through a {@code concord.properties} on the class path, and connects with
- * TLS.
+ * Starts a store before the first test of a JVM. The client finds it through a {@code concord.properties} on the class path. The
+ * property {@code tck.store} selects it: {@code embedded} is a store in this JVM, and {@code cluster} three servers with TLS. They
+ * stop when the JVM ends, whatever the result of the tests.
  */
-public final class ClusterStarter implements LauncherSessionListener {
-    private static final String LIBERTY_HOME = "liberty.home";
+public final class StoreStarter implements LauncherSessionListener {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
     private static final Duration TOKEN_VALIDITY = Duration.ofHours(1);
     private static final Path DATA = Path.of("target", "clusters", "tck").toAbsolutePath();
@@ -39,10 +39,20 @@ public final class ClusterStarter implements LauncherSessionListener {
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
-        var libertyHome = System.getProperty(LIBERTY_HOME);
-        if (libertyHome != null) {
-            start(Path.of(libertyHome));
+        switch (System.getProperty("tck.store", "")) {
+            case "embedded" -> startEmbedded();
+            case "cluster" -> start(Path.of(System.getProperty("liberty.home")));
+            default -> {}
         }
+    }
+
+    /** The store stays open. Otherwise it would stop and start whenever the TCK closes its last cache manager. */
+    private static void startEmbedded() {
+        var settings = new Properties();
+        settings.setProperty(
+                "concord.client.endpoints",
+                EmbeddedConcord.at("concord:mem:tck").address());
+        write(settings);
     }
 
     private static synchronized void start(Path libertyHome) {
@@ -76,9 +86,15 @@ public final class ClusterStarter implements LauncherSessionListener {
         settings.setProperty("concord.client.endpoints", ServerCertificates.endpoints(cluster));
         settings.setProperty("concord.client.tls.truststore", truststore.toString());
         settings.setProperty("concord.client.token", cluster.tokens().mint("tck", TokenGroup.ADMIN, TOKEN_VALIDITY));
+        write(settings);
+    }
+
+    private static void write(Properties settings) {
         settings.setProperty("concord.client.serial-filter", CLASSES_OF_UNTYPED_CACHES);
         try (var out = Files.newOutputStream(CLASS_PATH.resolve("concord.properties"))) {
             settings.store(out, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
