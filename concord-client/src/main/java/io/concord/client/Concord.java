@@ -1,6 +1,7 @@
 package io.concord.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * A connection to a cluster. An application needs one, which all of its threads share.
@@ -92,6 +93,15 @@ public interface Concord extends AutoCloseable {
 
     /** Returns the services, whose running instances clients can find. */
     Services services();
+
+    /**
+     * Tells a listener whether the cluster serves this client: first the present state, then each change, within a few seconds.
+     * Each listener has a thread of its own, which it may block. If it throws, the client logs that and calls it again for the next
+     * change. While it has a listener, an otherwise idle client sends a small request every two seconds.
+     *
+     * @return removes the listener; so does closing the client, without a last call
+     */
+    Registration onConnectionState(Consumer<ConnectionState> listener);
 
     /**
      * Ends everything that this client keeps alive, and the connection: watches, candidacies, registered instances, leases and

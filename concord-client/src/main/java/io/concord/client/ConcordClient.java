@@ -11,10 +11,12 @@ import io.concord.jcache.spi.EmbeddedLink;
 import io.concord.jcache.transport.HttpStoreConnection;
 import io.concord.jcache.transport.Request;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A client with its connection, and with the leases, watches and registrations that it keeps alive. */
@@ -89,6 +91,16 @@ final class ConcordClient implements Concord, EmbeddedLink.Client {
     @Override
     public Services services() {
         return services;
+    }
+
+    @Override
+    public Registration onConnectionState(Consumer<ConnectionState> listener) {
+        Objects.requireNonNull(listener, "listener");
+        var remove = connection.onState(state -> listener.accept(ConnectionState.of(state)));
+        return registrations.add(() -> {
+            remove.run();
+            return CompletableFuture.completedFuture(null);
+        });
     }
 
     @Override

@@ -1,11 +1,33 @@
 package io.concord.jcache.transport;
 
+import io.concord.core.operation.Outcome;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.batch.BatchResponse;
 import io.concord.core.protocol.client.ErrorAnswer;
 
 /** The result of sending a batch or another request. */
 sealed interface Answer {
+    /** Returns whether the node carries out requests, even if it refuses this one. */
+    default boolean isServing() {
+        if (this instanceof Replied replied) {
+            var replies = replied.response().replies();
+            return replies.isEmpty() || replies.stream().anyMatch(reply -> !isTrouble(reply.outcome()));
+        }
+        // Only a caller that exceeds its rate limit is told when to come back.
+        return this instanceof Responded
+                || (this instanceof Refused refused && !refused.isLocal() && !refusesToken())
+                || (this instanceof NotServed notServed && notServed.restNanos() > 0);
+    }
+
+    /** Returns whether the endpoint did not accept the token. */
+    default boolean refusesToken() {
+        return this instanceof Refused refused && refused.code().equals(ErrorCode.UNAUTHORIZED.code());
+    }
+
+    private static boolean isTrouble(Outcome outcome) {
+        return outcome instanceof BatchOutcome.Failed failed && failed.effect() != ErrorCode.Effect.REFUSED;
+    }
 
     /** The server answered with a reply to each operation. */
     record Replied(BatchResponse response) implements Answer {}
@@ -22,12 +44,7 @@ sealed interface Answer {
      *
      * @param isLocal whether another endpoint may serve the batch, see {@link ErrorAnswer}
      */
-    record Refused(String code, String detail, boolean isLocal) implements Answer {
-        /** Returns whether the endpoint did not accept the token. */
-        boolean isOfToken() {
-            return code.equals(ErrorCode.UNAUTHORIZED.code());
-        }
-    }
+    record Refused(String code, String detail, boolean isLocal) implements Answer {}
 
     /**
      * The endpoint did not serve the batch.
@@ -36,6 +53,9 @@ sealed interface Answer {
      * @param restNanos how long the endpoint asked not to receive requests; 0 if it did not ask
      */
     record NotServed(String reason, boolean maybeCarriedOut, long restNanos) implements Answer {
+        /** The end of a held attempt that the client gives up only to use a new connection. The member has not failed. */
+        static final NotServed STILL_HELD = new NotServed("the request still waits", true);
+
         NotServed(String reason, boolean maybeCarriedOut) {
             this(reason, maybeCarriedOut, 0);
         }

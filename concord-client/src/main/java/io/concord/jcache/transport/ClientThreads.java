@@ -27,6 +27,7 @@ final class ClientThreads implements AutoCloseable {
     private final int connection = CONNECTIONS.incrementAndGet();
     private final ThreadFactory watchers = named("watch");
     private final ThreadFactory readers = named("reader");
+    private final ThreadFactory listeners = named("listener");
     private final ThreadPoolExecutor workers;
     private final ThreadPoolExecutor callbacks;
     private final ScheduledThreadPoolExecutor timer;
@@ -91,6 +92,11 @@ final class ClientThreads implements AutoCloseable {
     /** Returns a new thread for one standing connection, which the caller starts. */
     Thread reader(Runnable task) {
         return readers.newThread(task);
+    }
+
+    /** Returns the factory for the thread of a {@link StateListener}. */
+    ThreadFactory listeners() {
+        return listeners;
     }
 
     /** Returns an executor that starts a new thread for each task of the {@link Tunnel}, which limits their number. */

@@ -200,7 +200,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void answered(Batch batch, Answer answer) {
-        var renewed = answer instanceof Answer.Refused refused && refused.isOfToken() && tokens.renew(batch.token());
+        var renewed = answer.refusesToken() && tokens.renew(batch.token());
         List<Pending> done;
         boolean sendsNow;
         synchronized (lock) {

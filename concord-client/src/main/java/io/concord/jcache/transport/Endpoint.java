@@ -13,6 +13,7 @@ final class Endpoint {
     private long restsUntilNanos;
     private long failedNanos;
     private @Nullable String failure;
+    private volatile boolean isAvoided;
 
     Endpoint(URI uri, long nowNanos) {
         this.uri = uri;
@@ -59,8 +60,16 @@ final class Endpoint {
         failedNanos = nowNanos;
     }
 
+    /** Pauses the endpoint for as long as {@link Liveness} says. Needs no lock. */
+    void setAvoided(boolean avoided) {
+        isAvoided = avoided;
+    }
+
     /** Returns how long the endpoint is still paused; 0 if it can be used. */
     long restsNanos(long nowNanos) {
+        if (isAvoided) {
+            return Liveness.TICK_NANOS;
+        }
         return failures == 0 ? 0 : Math.max(0, restsUntilNanos - nowNanos);
     }
 

@@ -35,15 +35,20 @@ interface Exchange {
      *
      * @param timeoutNanos how long the server may take
      * @param heldNanos how long it may wait besides, before it answers
-     * @return completes like {@link #post}
+     * @return completes like {@link #post}, or earlier with {@link Answer.NotServed#STILL_HELD}
      */
     CompletableFuture<Answer> send(
             URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos);
 
     /**
-     * Returns the status of the cluster as this endpoint sees it, as JSON; empty if the endpoint does not answer. Never fails.
+     * Asks for the status of the cluster as this endpoint sees it, which is JSON.
+     *
+     * @return completes like {@link #post}
      */
-    CompletableFuture<Optional<String>> status(URI endpoint, Optional<String> token, long timeoutNanos);
+    CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos);
+
+    /** Closes the standing connection to the endpoint, if there is one. */
+    default void disconnect(URI endpoint) {}
 
     /**
      * Returns whether batches to the endpoint have a connection of their own, so that failures of other requests do not affect

@@ -12,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +34,11 @@ final class HttpExchange implements Exchange, AutoCloseable {
     /** Maximum size of an answer other than a batch: a page of entries in JSON. */
     static final long ANSWER_BYTES_MAX = 4L * Limits.VALUE_BYTES_CEILING;
 
-    private static final int OK = 200;
+    /**
+     * Longest time for which one HTTP request is held. Its connection carries nothing meanwhile, so the client cannot tell whether
+     * it is dead.
+     */
+    private static final long HELD_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final Timer timer;
     private final Executor aside;
@@ -80,10 +83,18 @@ final class HttpExchange implements Exchange, AutoCloseable {
         if (request.isWrite()) {
             builder.method(request.method(), HttpRequest.BodyPublishers.ofString(request.body()));
         }
-        return answer(
-                send(builder.build(), timeoutNanos + heldNanos + GRACE_NANOS, ANSWER_BYTES_MAX),
-                AnswerReader::readOther,
-                endpoint);
+        var sent = send(builder.build(), timeoutNanos + heldNanos + GRACE_NANOS, ANSWER_BYTES_MAX);
+        var answer = answer(sent, AnswerReader::readOther, endpoint);
+        if (heldNanos > HELD_NANOS_MAX) {
+            var limit = timer.after(
+                    HELD_NANOS_MAX,
+                    () -> aside.execute(() -> {
+                        answer.complete(Answer.NotServed.STILL_HELD);
+                        sent.cancel(true);
+                    }));
+            sent.whenComplete((response, failure) -> limit.run());
+        }
+        return answer;
     }
 
     private static String timeout(long millis) {
@@ -112,12 +123,9 @@ final class HttpExchange implements Exchange, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Optional<String>> status(URI endpoint, Optional<String> token, long timeoutNanos) {
+    public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
         var request = request(endpoint, Routes.CLUSTER_STATUS, token).GET().build();
-        return send(request, timeoutNanos, BoundedBody.PROBLEM_BYTES_MAX)
-                .handle((response, failure) -> failure == null && response.statusCode() == OK
-                        ? Optional.of(new String(response.body(), StandardCharsets.UTF_8))
-                        : Optional.empty());
+        return answer(send(request, timeoutNanos, BoundedBody.PROBLEM_BYTES_MAX), AnswerReader::readOther, endpoint);
     }
 
     /** Returns the HTTP client, for requests that stay open, such as watches; null after {@link #close}. */

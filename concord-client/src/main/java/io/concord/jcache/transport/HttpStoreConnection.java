@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class HttpStoreConnection implements StoreConnection {
     private final ClientThreads threads;
     private final HttpExchange http;
     private final Optional<StandingExchange> standing;
+    private final Liveness liveness;
     private final Dispatcher dispatcher;
     private final Requests requests;
     private final LeaderSearch leaderSearch;
@@ -67,13 +69,15 @@ public final class HttpStoreConnection implements StoreConnection {
                         environment,
                         settings.transport().connectTimeout()))
                 : Optional.empty();
-        Exchange exchange = standing.isPresent() ? standing.get() : http;
+        Exchange direct = standing.isPresent() ? standing.get() : http;
         tokens = TokenSource.of(settings.token(), threads.callbacks(), System::nanoTime);
         var endpoints = new Endpoints(
                 uris,
                 settings.transport().requestsInFlightMax(),
                 ThreadLocalRandom.current().nextInt(uris.size()),
                 System.nanoTime());
+        liveness = new Liveness(endpoints.all(), tokens, direct, environment);
+        var exchange = new JudgedExchange(direct, liveness);
         dispatcher = new Dispatcher(settings.transport(), endpoints, tokens, exchange, environment);
         requests = new Requests(
                 dispatcher,
@@ -150,6 +154,20 @@ public final class HttpStoreConnection implements StoreConnection {
         return Instant.now().plusMillis(Math.max(0, deadlineMillis - dispatcher.clusterTimeMillis()));
     }
 
+    /**
+     * Reports the present state of the cluster and each change, in order, on a thread that the listener may block.
+     *
+     * @return removes the listener and ends its thread
+     */
+    public Runnable onState(Consumer<ClusterState> listener) {
+        var ordered = new StateListener(listener, threads.listeners());
+        var remove = liveness.listen(ordered);
+        return () -> {
+            remove.run();
+            ordered.close();
+        };
+    }
+
     /** Returns the timer of the connection, whose tasks must not block. It drops them when the connection is closed. */
     public Timer timer() {
         return environment.timer();
@@ -162,7 +180,7 @@ public final class HttpStoreConnection implements StoreConnection {
 
     @Override
     public Subscription watch(Namespace namespace, WatchObserver observer) {
-        var stream = new WatchStream(namespace, observer, uris, tokens, http, environment);
+        var stream = new WatchStream(namespace, observer, uris, liveness, tokens, http, environment);
         watches.add(stream);
         if (closed) {
             stream.close();

@@ -71,9 +71,12 @@ final class LeaderSearch {
     private CompletableFuture<Optional<String>> ask(Endpoint endpoint) {
         return tokens.current()
                 .thenCompose(token -> exchange.status(endpoint.uri(), token, TIMEOUT_NANOS))
-                .thenApply(status -> {
-                    status.flatMap(text -> JsonText.member(text, "node")).ifPresent(node -> byNode.put(node, endpoint));
-                    return status.flatMap(text -> JsonText.member(text, "leader"));
+                .thenApply(answer -> {
+                    if (!(answer instanceof Answer.Responded status)) {
+                        return Optional.<String>empty();
+                    }
+                    JsonText.member(status.json(), "node").ifPresent(node -> byNode.put(node, endpoint));
+                    return JsonText.member(status.json(), "leader");
                 })
                 .exceptionally(noToken -> Optional.empty());
     }

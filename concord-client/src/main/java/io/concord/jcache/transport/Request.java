@@ -1,6 +1,8 @@
 package io.concord.jcache.transport;
 
+import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.Headers;
+import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.batch.SingleRequest;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -10,10 +12,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * A request for what batches cannot do, such as one for a lock. All attempts are equal. An attempt that changes something is
- * recognised by its {@link Headers#IDEMPOTENCY_KEY}.
+ * A request for what batches cannot do, such as one for a lock. An attempt that changes something is recognised by
+ * its {@link Headers#IDEMPOTENCY_KEY}.
  *
  * @param subject what the request is about, for messages
  * @param target path and query
@@ -73,6 +77,37 @@ public record Request(
 
     public Request heldFor(Duration time) {
         return new Request(subject, method, target, headers, body, time);
+    }
+
+    /**
+     * Returns this request as it is resent after some time: it waits less, so that it ends when the first attempt would. A time to
+     * live grows by the same amount, because the server recognises a retry only if the sum of both is the same.
+     */
+    Request after(Duration elapsed) {
+        var wait = duration(QueryParameters.WAIT);
+        var ttl = duration(QueryParameters.TTL);
+        if (wait.isEmpty()
+                || (ttl.isEmpty() && !parameter(QueryParameters.LEASE).find())) {
+            return this;
+        }
+        var over = Duration.ofMillis(Math.min(elapsed.toMillis(), wait.get().toMillis()));
+        var shorter = replace(QueryParameters.WAIT, wait.get().minus(over));
+        return ttl.map(given -> shorter.replace(QueryParameters.TTL, given.plus(over)))
+                .orElse(shorter);
+    }
+
+    private Optional<Duration> duration(String name) {
+        var found = parameter(name);
+        return found.find() ? Durations.parse(found.group()) : Optional.empty();
+    }
+
+    private Request replace(String name, Duration value) {
+        return new Request(subject, method, parameter(name).replaceFirst(value.toString()), headers, body, held);
+    }
+
+    /** Matches the value of a query parameter. */
+    private Matcher parameter(String name) {
+        return Pattern.compile("(?<=[?&]" + name + "=)[^&]*").matcher(target);
     }
 
     /** Returns this request as standing connections take it; empty if they do not. */

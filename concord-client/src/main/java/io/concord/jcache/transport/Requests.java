@@ -2,6 +2,7 @@ package io.concord.jcache.transport;
 
 import io.concord.core.protocol.client.LocalRefusals;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -96,7 +97,9 @@ final class Requests implements AutoCloseable {
                 later(PAUSE_NANOS);
                 return;
             }
+            Request sent;
             synchronized (this) {
+                sent = attempts == 0 ? request : request.after(Duration.ofNanos(now() - submittedNanos));
                 attempts++;
                 underWay = request.isWrite();
             }
@@ -104,7 +107,7 @@ final class Requests implements AutoCloseable {
             long held = Math.max(left - timeoutNanos, 0);
             tokens.current()
                     .thenCompose(token -> exchange.send(
-                                    endpoint.get().uri(), token, request, Batch.attemptNanos(left - held), held)
+                                    endpoint.get().uri(), token, sent, Batch.attemptNanos(left - held), held)
                             .thenAccept(given -> answered(endpoint.get(), token, given)))
                     .exceptionally(failure -> {
                         answered(endpoint.get(), Optional.empty(), new Answer.NotServed(Reasons.of(failure), false));
@@ -117,7 +120,15 @@ final class Requests implements AutoCloseable {
         }
 
         private void answered(Endpoint endpoint, Optional<String> token, Answer given) {
-            var renewed = given instanceof Answer.Refused refused && refused.isOfToken() && tokens.renew(token);
+            if (given.equals(Answer.NotServed.STILL_HELD)) {
+                synchronized (this) {
+                    isIndeterminate |= request.isWrite();
+                    failed = null;
+                }
+                attempt();
+                return;
+            }
+            var renewed = given.refusesToken() && tokens.renew(token);
             int attempt;
             synchronized (this) {
                 attempt = attempts;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -26,8 +26,8 @@ import java.util.function.Consumer;
  * One thread reads the answers and completes their futures.
  */
 final class StandingConnection {
-    /** Interval of pings. Proxies close a silent connection, most of them after a minute. */
-    private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** Seconds without a request after which the connection is closed. Most proxies would close it after a minute. */
+    private static final int IDLE_TICKS_MAX = 50;
 
     /** Size limit of a message. The server sends a longer answer in parts. */
     private static final int MESSAGE_BYTES_MAX = 2 * ConnectionAnswer.PART_BYTES_MAX;
@@ -43,7 +43,11 @@ final class StandingConnection {
     private final ClientThreads threads;
     private final Consumer<StandingConnection> whenEnded;
     private final Map<Long, Request> underWay = new ConcurrentHashMap<>();
-    private volatile boolean heard = true;
+
+    /** Ticks since the last message from the server, while it holds requests. */
+    private final AtomicInteger quietTicks = new AtomicInteger();
+
+    private final AtomicInteger idleTicks = new AtomicInteger();
 
     // Guarded by this.
     private Optional<String> token;
@@ -59,6 +63,7 @@ final class StandingConnection {
     private record Request(
             FrameWriter.Outgoing message,
             long bytesMax,
+            boolean isHeld,
             BiFunction<ConnectionAnswer, byte[], Answer> reader,
             ByteArrayOutputStream body,
             CompletableFuture<Optional<Answer>> answer) {}
@@ -86,7 +91,7 @@ final class StandingConnection {
     void read() {
         var frames = new Frames(new DataInputStream(opened.in()), MESSAGE_BYTES_MAX);
         try {
-            ping();
+            tick();
             while (!socket.isClosed()) {
                 receive(frames.read());
             }
@@ -134,6 +139,7 @@ final class StandingConnection {
             if (ended || leaving) {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
+            idleTicks.set(0);
             requests++;
             number = requests;
             var request = new ConnectionRequest(
@@ -145,7 +151,14 @@ final class StandingConnection {
             token = current;
             var message = writer.message(Frames.BINARY, request.encode());
             underWay.put(
-                    number, new Request(message, post.answerBytesMax(), reader, new ByteArrayOutputStream(), answer));
+                    number,
+                    new Request(
+                            message,
+                            post.answerBytesMax(),
+                            heldNanos > 0,
+                            reader,
+                            new ByteArrayOutputStream(),
+                            answer));
             message.queue();
         }
         writer.flush();
@@ -155,6 +168,11 @@ final class StandingConnection {
                         () -> threads.callbacks().execute(() -> giveUp(number, answer)));
         answer.whenComplete((given, never) -> timeout.run());
         return answer;
+    }
+
+    /** Returns whether the connection ends, or has ended, only because the client has no use for it. */
+    boolean isIdle() {
+        return idleTicks.get() >= IDLE_TICKS_MAX;
     }
 
     /** Refuses further requests, and closes the connection when the others are answered. */
@@ -185,7 +203,7 @@ final class StandingConnection {
     }
 
     private void receive(Frames.Message message) {
-        heard = true;
+        quietTicks.set(0);
         if (message.opcode() == Frames.BINARY) {
             receive(message.payload());
         } else if (message.opcode() == Frames.CLOSE) {
@@ -252,14 +270,27 @@ final class StandingConnection {
         }
     }
 
-    /** Sends a ping again and again, and ends the connection if the server was silent since the last one. */
-    private void ping() {
-        if (heard && !socket.isClosed()) {
-            heard = false;
-            threads.timer().after(PING_NANOS, () -> threads.callbacks().execute(this::ping));
-            writer.message(Frames.PING, new byte[0]).send();
-        } else {
+    /**
+     * Sends pings while the server holds requests, and ends the connection if they get no answer: it may be dead although its
+     * member lives. Closes an idle connection, so that an idle client sends nothing.
+     */
+    private void tick() {
+        if (socket.isClosed()) {
+            return;
+        }
+        threads.timer().after(Liveness.TICK_NANOS, () -> threads.callbacks().execute(this::tick));
+        if (underWay.values().stream().noneMatch(Request::isHeld)) {
+            quietTicks.set(0);
+            if (underWay.isEmpty() && idleTicks.incrementAndGet() >= IDLE_TICKS_MAX) {
+                leave();
+            }
+            return;
+        }
+        int quiet = quietTicks.incrementAndGet();
+        if (quiet >= Liveness.QUIET_TICKS + Liveness.MISSED_TICKS) {
             end("it does not answer a ping");
+        } else if (quiet == Liveness.QUIET_TICKS) {
+            writer.message(Frames.PING, new byte[0]).send();
         }
     }
 }

@@ -1,8 +1,5 @@
 package io.concord.jcache.transport;
 
-import io.concord.core.operation.Outcome;
-import io.concord.core.protocol.ErrorCode;
-import io.concord.core.protocol.batch.BatchOutcome;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.Proxy;
@@ -75,7 +72,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Optional<String>> status(URI endpoint, Optional<String> token, long timeoutNanos) {
+    public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
         return http.status(endpoint, token, timeoutNanos);
     }
 
@@ -85,31 +82,19 @@ final class StandingExchange implements Exchange, AutoCloseable {
         return line != null && line.connection() != null;
     }
 
+    @Override
+    public void disconnect(URI endpoint) {
+        var line = lines.get(endpoint);
+        if (line != null) {
+            line.close("the member is silent or has no majority");
+        }
+    }
+
     /** Closes all standing connections. */
     @Override
     public void close() {
         closed = true;
-        lines.values().forEach(Line::close);
-    }
-
-    /** Returns whether the node at the other end carries out requests, even if it refuses this one. */
-    private static boolean isServing(Answer answer) {
-        if (answer instanceof Answer.Replied replied) {
-            var replies = replied.response().replies();
-            return replies.isEmpty() || replies.stream().anyMatch(reply -> !isTrouble(reply.outcome()));
-        }
-        // Only a caller that exceeds its rate limit is told when to come back.
-        return answer instanceof Answer.Responded
-                || (answer instanceof Answer.Refused && !isOfToken(answer))
-                || (answer instanceof Answer.NotServed notServed && notServed.restNanos() > 0);
-    }
-
-    private static boolean isOfToken(Answer answer) {
-        return answer instanceof Answer.Refused refused && refused.isOfToken();
-    }
-
-    private static boolean isTrouble(Outcome outcome) {
-        return outcome instanceof BatchOutcome.Failed failed && failed.effect() != ErrorCode.Effect.REFUSED;
+        lines.values().forEach(line -> line.close("the connection is closed"));
     }
 
     /** The way to one endpoint: its standing connection, if there is one, and otherwise HTTP. */
@@ -141,13 +126,13 @@ final class StandingExchange implements Exchange, AutoCloseable {
                 CompletableFuture<Optional<Answer>> sent,
                 Supplier<CompletableFuture<Answer>> byHttp) {
             return sent.thenCompose(answer -> {
-                if (answer.isPresent() && isServing(answer.get())) {
+                if (answer.isPresent() && answer.get().isServing()) {
                     served();
                 } else {
                     drop(used);
                     used.leave();
                 }
-                return answer.filter(given -> !isOfToken(given))
+                return answer.filter(given -> !given.refusesToken())
                         .map(CompletableFuture::completedFuture)
                         .orElseGet(byHttp);
             });
@@ -161,21 +146,23 @@ final class StandingExchange implements Exchange, AutoCloseable {
         synchronized void drop(StandingConnection dropped) {
             if (connection == dropped) {
                 connection = null;
-                rest();
+                if (!dropped.isIdle()) {
+                    rest();
+                }
             }
         }
 
         /** Opens a connection if the answer to an HTTP request shows that the node serves. */
         CompletableFuture<Answer> openAfter(CompletableFuture<Answer> byHttp, Optional<String> token) {
             return byHttp.thenApply(answer -> {
-                if (isServing(answer)) {
+                if (answer.isServing()) {
                     openIfDue(token);
                 }
                 return answer;
             });
         }
 
-        void close() {
+        void close(String reason) {
             StandingConnection open;
             synchronized (this) {
                 if (opening != null) {
@@ -184,7 +171,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
                 open = connection;
             }
             if (open != null) {
-                open.end("the connection is closed");
+                open.end(reason);
             }
         }
 

@@ -9,6 +9,7 @@ import io.concord.core.protocol.client.ErrorAnswer;
 import io.concord.core.protocol.watch.WatchFrame;
 import io.concord.core.protocol.watch.WatchFrameReader;
 import io.concord.core.protocol.watch.WatchFrameWriter;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger.Level;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +38,10 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     private static final long OPENING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * Silence after which a connection counts as broken. A server sends progress after 5 s of silence
-     * (concord.watch.progress-millis).
+     * Seconds of silence after which a stream counts as broken, although its member lives. A server sends progress after 5 s of
+     * silence (concord.watch.progress-millis).
      */
-    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final int SILENT_TICKS_MAX = 12;
 
     private static final long PAUSE_NANOS_FIRST = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
@@ -47,6 +49,7 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     private final Namespace namespace;
     private final WatchObserver observer;
     private final List<URI> endpoints;
+    private final Liveness liveness;
     private final TokenSource tokens;
     private final HttpExchange exchange;
     private final TransportEnvironment environment;
@@ -54,7 +57,6 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     private final Backoff backoff;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable CompletableFuture<HttpResponse<InputStream>> opening;
-    private volatile long heardNanos;
     private int endpoint;
     private int failures;
 
@@ -68,12 +70,14 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
             Namespace namespace,
             WatchObserver observer,
             List<URI> endpoints,
+            Liveness liveness,
             TokenSource tokens,
             HttpExchange exchange,
             TransportEnvironment environment) {
         this.namespace = namespace;
         this.observer = observer;
         this.endpoints = endpoints;
+        this.liveness = liveness;
         this.tokens = tokens;
         this.exchange = exchange;
         this.environment = environment;
@@ -87,6 +91,9 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     @Override
     public void run() {
         while (!isClosed()) {
+            for (int i = 0; i < endpoints.size() && liveness.isAvoided(endpoints.get(endpoint)); i++) {
+                nextEndpoint();
+            }
             try {
                 var refusal = follow(endpoints.get(endpoint));
                 if (refusal.isPresent()) {
@@ -108,8 +115,7 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         closed.countDown();
         var request = opening;
         if (request != null) {
-            request.cancel(true);
-            request.thenAccept(WatchStream::closeBody);
+            abort(request);
         }
     }
 
@@ -139,6 +145,16 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         if (isClosed()) {
             close();
         }
+        var end = liveness.depend(uri, () -> abort(sent));
+        try {
+            return follow(sent, token);
+        } finally {
+            end.run();
+        }
+    }
+
+    private Optional<Failure> follow(CompletableFuture<HttpResponse<InputStream>> sent, Optional<String> token)
+            throws IOException {
         var timeout = environment
                 .timer()
                 .after(OPENING_NANOS_MAX, () -> environment.callbacks().execute(() -> sent.cancel(true)));
@@ -164,14 +180,12 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         if (!type.equals(WatchFrameWriter.MEDIA_TYPE)) {
             throw new IOException("the answer is not a watch stream but '" + type + "'");
         }
-        heardNanos = environment.nanoTime().getAsLong();
         var silence = new Silence(body);
         silence.listen();
         try {
-            var reader = new WatchFrameReader(body);
+            var reader = new WatchFrameReader(silence);
             var frame = reader.next();
             while (frame.isPresent() && !isClosed()) {
-                heardNanos = environment.nanoTime().getAsLong();
                 failures = 0;
                 obstacle = null;
                 if (isInterrupted) {
@@ -221,6 +235,7 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         if (isClosed()) {
             return;
         }
+        liveness.doubt(endpoints.get(endpoint));
         var reason = endpoints.get(endpoint) + ": " + why;
         obstacle = reason;
         if (!isInterrupted && failures >= Math.max(2, endpoints.size())) {
@@ -277,42 +292,54 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         }
     }
 
-    private static void closeBody(HttpResponse<InputStream> response) {
+    private static void abort(CompletableFuture<HttpResponse<InputStream>> request) {
+        request.cancel(true);
+        request.thenAccept(response -> closeBody(response.body()));
+    }
+
+    private static void closeBody(InputStream body) {
         try {
-            response.body().close();
+            body.close();
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "the stream had ended already", e);
         }
     }
 
-    /** Closes a stream that has been silent for too long, so that its reader continues at another endpoint. */
-    private final class Silence {
-        private final InputStream body;
+    /** A stream that closes itself if one read waits for too long. The time that the observer takes does not count. */
+    private final class Silence extends FilterInputStream {
+        private final AtomicInteger silentTicks = new AtomicInteger();
+        private volatile boolean isReading;
         private volatile boolean over;
 
         Silence(InputStream body) {
-            this.body = body;
+            super(body);
+        }
+
+        @Override
+        public int read() throws IOException {
+            var one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            silentTicks.set(0);
+            isReading = true;
+            try {
+                return in.read(bytes, offset, length);
+            } finally {
+                isReading = false;
+            }
         }
 
         void listen() {
-            environment
-                    .timer()
-                    .after(SILENCE_NANOS_MAX, () -> environment.callbacks().execute(this::check));
-        }
-
-        private void check() {
-            if (over || isClosed()) {
-                return;
-            }
-            if (environment.nanoTime().getAsLong() - heardNanos >= SILENCE_NANOS_MAX) {
-                try {
-                    body.close();
-                } catch (IOException e) {
-                    LOG.log(Level.DEBUG, "the stream had ended already", e);
+            environment.timer().after(Liveness.TICK_NANOS, () -> {
+                if (isReading && silentTicks.incrementAndGet() >= SILENT_TICKS_MAX) {
+                    environment.callbacks().execute(() -> closeBody(in));
+                } else if (!over) {
+                    listen();
                 }
-            } else {
-                listen();
-            }
+            });
         }
     }
 }

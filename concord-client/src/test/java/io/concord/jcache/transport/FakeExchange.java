@@ -56,8 +56,11 @@ final class FakeExchange implements Exchange {
     }
 
     @Override
-    public CompletableFuture<Optional<String>> status(URI endpoint, Optional<String> token, long timeoutNanos) {
-        return CompletableFuture.completedFuture(Optional.ofNullable(statuses.get(endpoint)));
+    public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
+        return CompletableFuture.completedFuture(
+                statuses.containsKey(endpoint)
+                        ? new Answer.Responded(statuses.get(endpoint))
+                        : new Answer.NotServed("no status", false));
     }
 
     @Override

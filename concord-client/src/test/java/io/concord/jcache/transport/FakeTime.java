@@ -27,6 +27,11 @@ final class FakeTime implements Timer {
         return () -> dues.remove(due);
     }
 
+    /** Lets time pass without running a task, as a pause of the process does. */
+    void jump(Duration duration) {
+        nowNanos += duration.toNanos();
+    }
+
     void pass(Duration duration) {
         long until = nowNanos + duration.toNanos();
         while (!dues.isEmpty() && dues.peek().atNanos() <= until) {

@@ -318,7 +318,8 @@ final class SocketServer implements AutoCloseable {
             return true;
         }
         if (plan == Plan.REFUSE_LOCK) {
-            answer(request, 409, "{\"code\":\"lock-held\"}".getBytes(StandardCharsets.US_ASCII), out);
+            var problem = "{\"code\":\"lock-held\",\"detail\":\"bob has it\"}";
+            answer(request, 409, problem.getBytes(StandardCharsets.US_ASCII), out);
             return true;
         }
         if (plan == Plan.PING_FIRST) {
