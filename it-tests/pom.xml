@@ -25,11 +25,6 @@
     </dependency>
     <dependency>
       <groupId>io.concord</groupId>
-      <artifactId>concord-embedded</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.concord</groupId>
       <artifactId>concord-config</artifactId>
       <scope>test</scope>
     </dependency>

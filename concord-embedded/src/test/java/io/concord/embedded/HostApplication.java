@@ -47,6 +47,7 @@ final class HostApplication {
         concord.entries().put("greeting", "hello");
         concord.entries().listAsync("").join();
         concord.locks().acquire("nightly", Duration.ZERO);
+        concord.locks().tryAcquire("nightly", Duration.ofMillis(20));
         store.advance(Duration.ofMinutes(1));
         store.restart();
         concord.watch("", change -> {});

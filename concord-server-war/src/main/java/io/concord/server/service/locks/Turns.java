@@ -3,6 +3,7 @@ package io.concord.server.service.locks;
 import io.concord.core.model.Entry;
 import io.concord.core.state.KeyspaceView;
 import io.concord.server.service.IndeterminateException;
+import io.concord.server.service.NamedThreads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -33,6 +35,10 @@ public final class Turns implements AutoCloseable {
     /** Queues with a new waiter. A commit may have changed them since the waiter looked at them. */
     private final Queue<LockName> joined = new ConcurrentLinkedQueue<>();
 
+    /** Not the timer of CompletableFuture, whose thread belongs to the whole JVM. After close, it drops its tasks. */
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, new NamedThreads("concord-lock-timer"), (task, pool) -> {});
+
     private final AtomicBoolean signalled = new AtomicBoolean();
     private volatile boolean closed;
 
@@ -46,6 +52,7 @@ public final class Turns implements AutoCloseable {
     public Turns(Supplier<KeyspaceView> newest, Executor threads) {
         this.newest = newest;
         this.threads = threads;
+        timer.setRemoveOnCancelPolicy(true);
     }
 
     /** Announces that there may be a newer view. */
@@ -75,8 +82,8 @@ public final class Turns implements AutoCloseable {
         }
         joined.add(name);
         signal();
-        return turn.completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS)
-                .whenCompleteAsync((done, failure) -> {}, threads);
+        var timeout = timer.schedule(() -> turn.complete(null), time.toMillis(), TimeUnit.MILLISECONDS);
+        return turn.whenCompleteAsync((done, failure) -> timeout.cancel(false), threads);
     }
 
     int waiting() {
@@ -87,6 +94,7 @@ public final class Turns implements AutoCloseable {
     public void close() {
         closed = true;
         waiting.values().forEach(turn -> turn.completeExceptionally(stopping()));
+        timer.shutdownNow();
     }
 
     private static IndeterminateException stopping() {
