@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.client.Concord;
+import io.concord.client.ConnectionState;
 import io.concord.client.Entry;
 import io.concord.client.HeldLock;
 import io.concord.client.IndeterminateException;
@@ -198,6 +199,19 @@ class TimeAndFaultsTest {
             fault.close();
             assertThat(other.entries().get("a")).isEmpty();
         }
+    }
+
+    @Test
+    void a_listener_hears_that_the_store_is_unavailable_and_back(Concord concord) {
+        var states = new CopyOnWriteArrayList<ConnectionState>();
+        concord.onConnectionState(states::add);
+        await().atMost(PATIENCE).until(() -> states.contains(ConnectionState.CONNECTED));
+
+        var fault = store.makeUnavailable();
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(states).endsWith(ConnectionState.UNAVAILABLE));
+
+        fault.close();
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(states).endsWith(ConnectionState.CONNECTED));
     }
 
     @Test

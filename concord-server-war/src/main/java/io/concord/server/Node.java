@@ -176,7 +176,7 @@ public final class Node implements AutoCloseable {
                 new TokenService(store, tokenKeys),
                 new RevocationService(store, clock),
                 new BackupService(store, member.cluster(), clock),
-                new ClusterService(member.cluster(), member.control(), log, access));
+                new ClusterService(host.served(member.cluster()), member.control(), log, access));
     }
 
     private StoreService store() {

@@ -3,6 +3,7 @@ package io.concord.server;
 import io.concord.server.audit.AuditMeter;
 import io.concord.server.http.callers.IdentityProvider;
 import io.concord.server.raft.node.RaftNode;
+import io.concord.server.service.Cluster;
 import io.concord.server.service.NodeDiagnosis;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.watch.CutReason;
@@ -24,6 +25,11 @@ public interface NodeHost {
     /** Returns the log as the services see it. */
     default ReplicatedLog served(ReplicatedLog log) {
         return log;
+    }
+
+    /** Returns the cluster as callers see it. */
+    default Cluster served(Cluster cluster) {
+        return cluster;
     }
 
     /** Returns the certificates of all ports that have one. */

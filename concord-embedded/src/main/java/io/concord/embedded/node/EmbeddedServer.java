@@ -13,6 +13,7 @@ import io.concord.server.http.callers.IdentityProvider;
 import io.concord.server.raft.node.RaftNode;
 import io.concord.server.raft.storage.Disk;
 import io.concord.server.raft.storage.FileDisk;
+import io.concord.server.service.Cluster;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.locks.LockName;
 import java.io.IOException;
@@ -154,6 +155,11 @@ public final class EmbeddedServer implements Server {
         @Override
         public ReplicatedLog served(ReplicatedLog log) {
             return faults.around(log);
+        }
+
+        @Override
+        public Cluster served(Cluster cluster) {
+            return faults.around(cluster);
         }
     }
 }

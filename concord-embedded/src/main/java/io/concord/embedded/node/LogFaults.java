@@ -4,9 +4,12 @@ import io.concord.core.command.Command;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
 import io.concord.core.state.KeyspaceView;
+import io.concord.server.service.Cluster;
+import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.UnavailableException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,6 +36,45 @@ final class LogFaults {
     /** Returns the log with these faults. */
     ReplicatedLog around(ReplicatedLog log) {
         return new Disturbed(log);
+    }
+
+    /** Returns the cluster, which reports no leader while the store is unavailable. */
+    Cluster around(Cluster cluster) {
+        return new Cluster() {
+            @Override
+            public ClusterStatus status() {
+                var now = cluster.status();
+                return available
+                        ? now
+                        : new ClusterStatus(
+                                now.node(),
+                                now.cluster(),
+                                now.clusterId(),
+                                Optional.empty(),
+                                now.term(),
+                                now.majority(),
+                                now.formatLevel(),
+                                now.confirmed(),
+                                now.local(),
+                                now.memoryBytesMax(),
+                                now.members());
+            }
+
+            @Override
+            public long memoryBytesMax() {
+                return cluster.memoryBytesMax();
+            }
+
+            @Override
+            public Optional<String> failure() {
+                return cluster.failure();
+            }
+
+            @Override
+            public Optional<String> alarm() {
+                return cluster.alarm();
+            }
+        };
     }
 
     private static boolean isRenewal(Command command) {
