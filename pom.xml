@@ -116,6 +116,7 @@
     <simulation.seeds>40</simulation.seeds>
     <property.tries>200</property.tries>
     <raft.simulation.schedules>20</raft.simulation.schedules>
+    <lock.simulation.schedules>1000</lock.simulation.schedules>
     <storage.histories>200</storage.histories>
     <access.triples>3000</access.triples>
     <fuzz.requests>3000</fuzz.requests>
@@ -565,6 +566,7 @@
               <simulation.seeds>${simulation.seeds}</simulation.seeds>
               <property.tries>${property.tries}</property.tries>
               <raft.simulation.schedules>${raft.simulation.schedules}</raft.simulation.schedules>
+              <lock.simulation.schedules>${lock.simulation.schedules}</lock.simulation.schedules>
               <storage.histories>${storage.histories}</storage.histories>
               <access.triples>${access.triples}</access.triples>
             </systemPropertyVariables>
@@ -654,6 +656,7 @@
         <simulation.seeds>500</simulation.seeds>
         <property.tries>3000</property.tries>
         <raft.simulation.schedules>2000</raft.simulation.schedules>
+        <lock.simulation.schedules>20000</lock.simulation.schedules>
         <storage.histories>5000</storage.histories>
         <access.triples>100000</access.triples>
         <fuzz.requests>50000</fuzz.requests>
@@ -687,6 +690,7 @@
         <tests.parallel>false</tests.parallel>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
         <raft.simulation.schedules>1000000</raft.simulation.schedules>
+        <lock.simulation.schedules>100000</lock.simulation.schedules>
         <chaos.rounds>50</chaos.rounds>
         <lock.callers>10</lock.callers>
         <lock.acquisitions>100000</lock.acquisitions>

@@ -4813,7 +4813,10 @@ components:
         leases: { type: array, items: { $ref: '#/components/schemas/Lease' } }
     Name:
       type: string
-      pattern: '^[A-Za-z0-9][A-Za-z0-9._:@-]{0,127}$'
+      description: >-
+        1 to 160 bytes without control characters. In a path, ~ and two hexadecimal digits stand for a byte of UTF-8. Write /, \, #,
+        ; and ~ in that way: orders~2F42 is the name orders/42.
+      minLength: 1
     LockToken:
       description: Each caller that acquires a lock gets a higher token than the ones before
       type: integer

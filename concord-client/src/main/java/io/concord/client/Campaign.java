@@ -1,105 +1,152 @@
 package io.concord.client;
 
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A candidate of an election, with a thread that waits for the leadership and then runs the application's function. */
-final class Campaign {
-    private static final System.Logger LOG = System.getLogger(Campaign.class.getName());
-    private static final Duration WAIT_MAX = Duration.ofDays(1);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+/** A candidate of an election. It asks for the leadership again after each {@link Term}, until it is closed. */
+final class Campaign implements Registration {
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final String subject;
-    private final Function<Duration, CompletableFuture<HeldLock>> acquiring;
-    private final Consumer<HeldLock> leads;
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final Thread thread;
+    private final Coordinator coordinator;
+    private final LockQueue queue;
+    private final Claim.Lifetime lifetime;
+    private final LeaderListener listener;
+    private final LockHost.TermThread thread;
 
-    /** The leadership for which the application's function runs. */
-    private @Nullable HeldLock leading;
+    // Guarded by this.
+    private @Nullable Claim claim;
+    private @Nullable Term term;
+    private boolean closed;
+    private String lastFailure = "";
 
-    private volatile boolean closed;
-
-    Campaign(String subject, Function<Duration, CompletableFuture<HeldLock>> acquiring, Consumer<HeldLock> leads) {
-        this.subject = subject;
-        this.acquiring = acquiring;
-        this.leads = leads;
-        this.thread = new Thread(this::run, "concord-" + subject);
-        thread.setDaemon(true);
+    Campaign(Coordinator coordinator, LockQueue queue, Claim.Lifetime lifetime, LeaderListener listener) {
+        this.coordinator = coordinator;
+        this.queue = queue;
+        this.lifetime = lifetime;
+        this.listener = listener;
+        this.thread = coordinator.host().termThread(queue.subject());
     }
 
-    void start() {
-        thread.start();
+    void begin() {
+        if (coordinator.add(this)) {
+            stand();
+        } else {
+            end();
+        }
     }
 
-    /** Ends the candidacy. Completes when the application's function has returned and the leadership is given up. */
-    synchronized CompletableFuture<?> end() {
-        closed = true;
-        thread.interrupt();
-        return ended;
-    }
-
-    // Justification: application code may throw anything.
-    @SuppressWarnings("IllegalCatch")
-    private void run() {
-        while (!closed) {
-            try (var leadership = Waiting.forLock(acquiring.apply(WAIT_MAX))) {
-                lead((Holding) leadership);
-            } catch (RuntimeException | Error e) {
-                if (!closed) {
-                    LOG.log(Level.WARNING, "a candidate of " + subject + " tries again after a failure", e);
-                    pause();
-                }
+    private void stand() {
+        var next = new Claim(coordinator, queue, lifetime, Claim.WAIT_MAX);
+        synchronized (this) {
+            if (closed) {
+                return;
             }
+            claim = next;
         }
-        ended.complete(null);
-    }
-
-    /** Runs the application's function, and then waits for the end of the leadership. */
-    private void lead(Holding leadership) {
-        setLeading(leadership);
-        leadership.lost().thenRun(() -> interrupt(leadership));
-        leadership.over().thenRun(() -> interrupt(leadership));
-        try {
-            leads.accept(leadership);
-        } finally {
-            setLeading(null);
-        }
-        try {
-            if (!closed) {
-                leadership.over().get();
+        next.begin().whenComplete((lock, failure) -> {
+            if (failure == null) {
+                lead(next);
+            } else {
+                standLater(Waiting.causeOf(failure));
             }
-        } catch (InterruptedException | ExecutionException e) {
-            // The candidacy has ended.
+        });
+    }
+
+    private void lead(Claim held) {
+        var next = new Term(coordinator, held, listener, thread);
+        boolean isWanted;
+        synchronized (this) {
+            isWanted = !closed;
+            lastFailure = "";
+            term = isWanted ? next : term;
+        }
+        if (!isWanted) {
+            held.closeAsync();
+            return;
+        }
+        next.stopped().thenRun(() -> coordinator.host().after(next.hasFailed() ? PAUSE_NANOS : 0, this::stand));
+        next.begin();
+    }
+
+    private void standLater(Throwable failure) {
+        var message = String.valueOf(failure.getMessage());
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            if (!message.equals(lastFailure)) {
+                coordinator
+                        .host()
+                        .log(
+                                Level.WARNING,
+                                "a candidate of the " + queue.subject() + " tries again after a failure",
+                                failure);
+            }
+            lastFailure = message;
+        }
+        coordinator.host().after(PAUSE_NANOS, this::stand);
+    }
+
+    /** Ends the candidacy. Completes when its last term has stopped. */
+    CompletableFuture<?> end() {
+        Claim last;
+        CompletableFuture<Void> stopped;
+        synchronized (this) {
+            closed = true;
+            last = claim;
+            stopped = term == null ? CompletableFuture.completedFuture(null) : term.stopped();
+        }
+        if (last != null) {
+            last.resign();
+        }
+        return stopped.thenRun(() -> {
+            thread.close();
+            coordinator.remove(this);
+        });
+    }
+
+    /** Ends the term if it has this lease. Completes when it has stopped. */
+    CompletableFuture<?> endTermOf(long leaseId) {
+        var last = claim();
+        var current = term();
+        if (last == null
+                || current == null
+                || last.leaseId() != leaseId
+                || current.stopped().isDone()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        last.resign();
+        return current.stopped();
+    }
+
+    /** See {@link Term#told}. */
+    CompletableFuture<?> told() {
+        var current = term();
+        return current == null || current.stopped().isDone() ? CompletableFuture.completedFuture(null) : current.told();
+    }
+
+    boolean isInTerm() {
+        var current = term();
+        return current != null && current.isInside();
+    }
+
+    @Override
+    public void close() {
+        var stopped = end();
+        var last = claim();
+        if (!isInTerm()) {
+            Waiting.quietly(
+                    last == null ? stopped : CompletableFuture.allOf(stopped, last.cleanedUp()), coordinator.timeout());
         }
     }
 
-    private synchronized void setLeading(@Nullable HeldLock now) {
-        leading = now;
-        if (now == null) {
-            // An interrupt that was meant for the function must not end the next request.
-            Thread.interrupted();
-        }
+    private synchronized @Nullable Claim claim() {
+        return claim;
     }
 
-    /** Interrupts the application's function once if it still runs for this leadership, and has not ended that itself. */
-    private synchronized void interrupt(HeldLock ended) {
-        if (leading == ended && Thread.currentThread() != thread) {
-            leading = null;
-            thread.interrupt();
-        }
-    }
-
-    private void pause() {
-        try {
-            Thread.sleep(PAUSE.toMillis());
-        } catch (InterruptedException e) {
-            // The candidacy has ended.
-        }
+    private synchronized @Nullable Term term() {
+        return term;
     }
 }

@@ -11,11 +11,10 @@ import io.concord.jcache.spi.EmbeddedLink;
 import io.concord.jcache.transport.HttpStoreConnection;
 import io.concord.jcache.transport.Request;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -24,25 +23,18 @@ final class ConcordClient implements Concord, EmbeddedLink.Client {
     private final HttpStoreConnection connection;
     private final Duration timeout;
     private final Registrations registrations;
-    private final Registrations leases;
+    private final Coordinator coordinator;
     private final Entries<String> entries;
     private final QueuedLocks locks;
     private final FoundServices services;
-    private final Set<Expiring> expiring = ConcurrentHashMap.newKeySet();
-
-    /** A lease, a lock or a registered instance, which the cluster can end without telling the client. */
-    interface Expiring {
-        /** See {@link ConcordClient#checkLeases}. */
-        CompletableFuture<?> check(boolean mayAsk);
-    }
 
     ConcordClient(HttpStoreConnection connection, Duration timeout) {
         this.connection = connection;
         this.timeout = timeout;
         this.registrations = new Registrations(timeout);
-        this.leases = new Registrations(timeout);
+        this.coordinator = new Coordinator(new ConnectedHost(this), timeout, EnumSet.allOf(Safeguard.class));
         this.entries = new StoredEntries<>(this, Namespace.DEFAULT, Codec.TEXT);
-        this.locks = new QueuedLocks(this);
+        this.locks = QueuedLocks.of(this);
         this.services = new FoundServices(this);
     }
 
@@ -70,7 +62,7 @@ final class ConcordClient implements Concord, EmbeddedLink.Client {
 
     @Override
     public Leases leases() {
-        return ttl -> KeptLease.grantToCaller(this, ttl);
+        return ttl -> KeptLease.grantToCaller(coordinator, ttl);
     }
 
     @Override
@@ -80,7 +72,7 @@ final class ConcordClient implements Concord, EmbeddedLink.Client {
 
     @Override
     public Semaphores semaphores() {
-        return locks::acquirePermit;
+        return new QueuedSemaphores(locks);
     }
 
     @Override
@@ -105,25 +97,32 @@ final class ConcordClient implements Concord, EmbeddedLink.Client {
 
     @Override
     public void close() {
+        var stopped = coordinator.endTerms();
         registrations.close();
-        leases.close();
+        if (!coordinator.isInTerm()) {
+            Waiting.quietly(stopped, timeout);
+        }
+        if (stopped.isDone()) {
+            disconnect();
+        } else {
+            // The lease must outlast the leader's work.
+            stopped.whenCompleteAsync((done, failure) -> disconnect(), connection.callbacks());
+        }
+    }
+
+    private void disconnect() {
+        Waiting.quietly(coordinator.endLeases(), timeout);
         connection.close();
     }
 
     @Override
     public CompletableFuture<?> checkLeases(boolean mayAsk) {
         return CompletableFuture.allOf(
-                expiring.stream().map(each -> each.check(mayAsk)).toArray(CompletableFuture<?>[]::new));
+                coordinator.check(mayAsk), mayAsk ? services.renewAll() : CompletableFuture.completedFuture(null));
     }
 
-    /** Returns everything that {@link #checkLeases} checks. Each element adds and removes itself. */
-    Set<Expiring> expiring() {
-        return expiring;
-    }
-
-    /** Returns the clock for times to live. */
-    long nanoTime() {
-        return connection.nanoTime();
+    Coordinator coordinator() {
+        return coordinator;
     }
 
     HttpStoreConnection connection() {
@@ -138,10 +137,6 @@ final class ConcordClient implements Concord, EmbeddedLink.Client {
     /** Returns the activities that end with this client. They end before its leases. */
     Registrations registrations() {
         return registrations;
-    }
-
-    Registrations openLeases() {
-        return leases;
     }
 
     CompletableFuture<Outcome> write(DataOperation.Change change) {

@@ -1,5 +1,6 @@
 package io.concord.client;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -7,23 +8,44 @@ import java.util.function.Consumer;
 /** Elections, in which one of several instances becomes the leader, and all others can see which. */
 public interface Elections {
     /**
-     * Makes this client a candidate until the registration is closed. When it becomes the leader, it calls a function:
+     * Makes this client a candidate until the registration is closed. Each time that it becomes the leader, it starts the listener,
+     * and stops it at the end of the term.
+     *
+     * <p>Closing the registration waits for the stop and the release, but no longer than the timeout of an operation. The release
+     * always comes after the stop.
+     *
+     * @param value a text that others can read while this client leads, such as its address
+     */
+    Registration campaign(String name, String value, LeaderListener listener);
+
+    /**
+     * Like {@link #campaign(String, String, LeaderListener)}, with a function for the start:
      *
      * <pre>{@code
      * concord.elections().campaign("scheduler", "node-7", leadership -> {
-     *     scheduler.start();
      *     leadership.lost().thenRun(scheduler::stop);
+     *     scheduler.start();
      * });
      * }</pre>
      *
-     * <p>The client leads until the leadership is lost, or until the leadership or the registration is closed, also after the
-     * function has returned. If the function still runs then, its thread is interrupted, and the client is a candidate again only
-     * when it has returned.
+     * <p>The term goes on after the function has returned. At each end of a term, {@link HeldLock#lost} completes: also if the function
+     * throws, or if the leadership, the registration or the client is closed. If the function still runs then, its thread is
+     * interrupted. The term has stopped when the function and the stages of {@code lost} have returned.
      *
-     * @param value a text that others can read while this client leads, such as its address
      * @param leads is called on a thread of its own
      */
     Registration campaign(String name, String value, Consumer<HeldLock> leads);
+
+    /** Waits for one term, which is like a lock: see {@link Locks#acquire}. The client is no candidate afterwards. */
+    default HeldLock acquire(String name, String value, Duration wait) {
+        return Waiting.forLock(acquireAsync(name, value, wait));
+    }
+
+    /** Like {@link #acquire}, see {@link Locks#acquireAsync}. */
+    CompletableFuture<HeldLock> acquireAsync(String name, String value, Duration wait);
+
+    /** Returns the same elections with another time to live for a leadership, see {@link Locks#with}. */
+    Elections with(Ttl ttl);
 
     /** Returns the leader; empty if there is none now. */
     default Optional<Leader> leader(String name) {

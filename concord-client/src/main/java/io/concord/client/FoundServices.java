@@ -2,9 +2,11 @@ package io.concord.client;
 
 import io.concord.core.format.FormatException;
 import io.concord.core.model.CoordinationName;
+import io.concord.core.model.Escaped;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.jcache.transport.Request;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Services: each instance is an entry that expires unless the instance registers again. */
 final class FoundServices implements Services {
+    private static final System.Logger LOG = System.getLogger(Services.class.getName());
     private static final String PREFIX = "services/";
     private static final Duration TTL = Duration.ofSeconds(15);
 
     private final ConcordClient client;
+    private final Set<Presence> presences = ConcurrentHashMap.newKeySet();
 
     /** Copies of the entries of those services that were asked for, by their prefix. */
     private final Map<String, CompletableFuture<AtomicReference<Map<String, Entry<String>>>>> copies =
@@ -35,7 +40,7 @@ final class FoundServices implements Services {
     @Override
     public CompletableFuture<Registration> registerAsync(Instance instance) {
         var presence = new Presence(instance);
-        client.expiring().add(presence);
+        presences.add(presence);
         var first = presence.renew().thenApply(answer -> answer);
         return client.begin(presence::end, first, "instance '" + instance.id() + "'", Optional::empty);
     }
@@ -58,6 +63,12 @@ final class FoundServices implements Services {
         return client.entries().observeAsync(prefix(service), entries -> observer.accept(instances(entries)));
     }
 
+    /** Registers all instances again, without waiting for their next renewal. */
+    CompletableFuture<?> renewAll() {
+        return CompletableFuture.allOf(
+                presences.stream().map(Presence::renewNow).toArray(CompletableFuture<?>[]::new));
+    }
+
     private CompletableFuture<Map<String, Entry<String>>> current(String prefix) {
         return copies.compute(
                         prefix,
@@ -71,7 +82,7 @@ final class FoundServices implements Services {
     }
 
     private static String prefix(String service) {
-        return PREFIX + CoordinationName.require(service) + "/";
+        return PREFIX + CoordinationName.encode(service) + "/";
     }
 
     private static List<Instance> instances(Map<String, Entry<String>> entries) {
@@ -90,8 +101,8 @@ final class FoundServices implements Services {
                     .collect(Collectors.toMap(
                             Map.Entry::getKey, member -> member.getValue().text()));
             return Optional.of(new Instance(
-                    name[0],
-                    name[name.length - 1],
+                    CoordinationName.decode(name[0]),
+                    CoordinationName.decode(name[name.length - 1]),
                     json.get("address").text(),
                     (int) json.get("port").number(),
                     metadata));
@@ -101,16 +112,19 @@ final class FoundServices implements Services {
     }
 
     /** A registered instance, which registers again three times in its time to live. */
-    private final class Presence implements ConcordClient.Expiring {
+    private final class Presence {
         private final Request request;
         private final Request removal;
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
         private boolean ended;
+        private boolean wasRegistered;
+        private boolean isFailing;
 
         Presence(Instance instance) {
-            var subject = "instance '" + instance.id() + "'";
-            var path = Routes.SERVICES + "/" + CoordinationName.require(instance.service()) + "/"
-                    + CoordinationName.require(instance.id());
+            var subject = "instance '" + Escaped.text(instance.id()) + "' of service '"
+                    + Escaped.text(instance.service()) + "'";
+            var path = Routes.SERVICES + "/" + CoordinationName.encode(instance.service()) + "/"
+                    + CoordinationName.encode(instance.id());
             this.removal = Request.delete(subject, path);
             this.request = Request.put(subject, path)
                     .with(QueryParameters.TTL, TTL)
@@ -126,14 +140,31 @@ final class FoundServices implements Services {
         synchronized CompletableFuture<?> renew() {
             if (!ended) {
                 last = client.ask(request);
-                last.whenComplete((answer, failure) -> client.later(TTL.dividedBy(3), this::renew));
+                last.whenComplete((answer, failure) -> {
+                    report(failure);
+                    client.later(TTL.dividedBy(3), this::renew);
+                });
             }
             return last;
         }
 
-        @Override
-        public synchronized CompletableFuture<?> check(boolean mayAsk) {
-            if (ended || !mayAsk) {
+        /** Logs when renewals begin to fail, and when they succeed again. The caller gets the failure of the first registration. */
+        private synchronized void report(@Nullable Throwable failure) {
+            if (failure != null && wasRegistered && !isFailing && !ended) {
+                LOG.log(
+                        Level.WARNING,
+                        "the registration of " + request.subject()
+                                + " was not renewed, so other clients lose it within " + TTL.toSeconds() + " s: "
+                                + Waiting.causeOf(failure).getMessage());
+            } else if (failure == null && wasRegistered && isFailing) {
+                LOG.log(Level.INFO, request.subject() + " is registered again");
+            }
+            wasRegistered |= failure == null;
+            isFailing = failure != null;
+        }
+
+        synchronized CompletableFuture<?> renewNow() {
+            if (ended) {
                 return CompletableFuture.completedFuture(null);
             }
             last = CompletableFuture.allOf(last, client.ask(request));
@@ -143,7 +174,7 @@ final class FoundServices implements Services {
         /** Removes the instance after the last renewal has been answered, which would register it again. */
         synchronized CompletableFuture<?> end() {
             ended = true;
-            client.expiring().remove(this);
+            presences.remove(this);
             return last.handle((answer, failure) -> answer)
                     .thenCompose(answer -> client.connection().send(removal));
         }

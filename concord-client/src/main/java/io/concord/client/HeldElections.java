@@ -1,6 +1,7 @@
 package io.concord.client;
 
 import io.concord.core.protocol.Routes;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -10,25 +11,37 @@ import java.util.function.Consumer;
 
 /** Elections: the leader is the first in the queue, and its entry has its value. */
 record HeldElections(ConcordClient client, QueuedLocks locks) implements Elections {
-
     @Override
     public Registration campaign(String name, String value, Consumer<HeldLock> leads) {
-        var queue = queue(name);
-        var request = queue.post().withBody(Codec.TEXT.contentType(), value);
-        var campaign = new Campaign(queue.subject(), wait -> locks.acquire(queue, request, wait), leads);
-        campaign.start();
-        return client.registrations().add(campaign::end);
+        return campaign(name, value, new Term.Unpaired(leads));
+    }
+
+    @Override
+    public Registration campaign(String name, String value, LeaderListener listener) {
+        var campaign = new Campaign(client.coordinator(), queue(name, value), locks.lifetime(), listener);
+        campaign.begin();
+        return campaign;
+    }
+
+    @Override
+    public CompletableFuture<HeldLock> acquireAsync(String name, String value, Duration wait) {
+        return locks.acquire(queue(name, value), wait);
+    }
+
+    @Override
+    public Elections with(Ttl ttl) {
+        return new HeldElections(client, locks.with(ttl));
     }
 
     @Override
     public CompletableFuture<Optional<Leader>> leaderAsync(String name) {
-        return client.entries().listAsync(queue(name).prefix()).thenApply(HeldElections::first);
+        return client.entries().listAsync(queue(name, "").prefix()).thenApply(HeldElections::first);
     }
 
     @Override
     public CompletableFuture<Registration> observeAsync(String name, Consumer<Optional<Leader>> observer) {
         var last = new AtomicReference<Optional<Leader>>();
-        return client.entries().observeAsync(queue(name).prefix(), candidates -> {
+        return client.entries().observeAsync(queue(name, "").prefix(), candidates -> {
             var leader = first(candidates.values());
             // Candidates come and go more often than leaders.
             if (!leader.equals(last.getAndSet(leader))) {
@@ -37,8 +50,13 @@ record HeldElections(ConcordClient client, QueuedLocks locks) implements Electio
         });
     }
 
-    private static LockQueue queue(String name) {
-        return LockQueue.of("election", Routes.ELECTION, name);
+    private LockQueue queue(String name, String value) {
+        return new RemoteQueue(
+                client,
+                "election",
+                Routes.ELECTION,
+                name,
+                request -> request.withBody(Codec.TEXT.contentType(), value));
     }
 
     private static Optional<Leader> first(Collection<Entry<String>> candidates) {

@@ -38,13 +38,13 @@ public interface HeldLock extends AutoCloseable {
         return !remaining().isZero();
     }
 
-    /** Returns for how long the caller certainly holds the lock, even if the cluster does not answer any more. */
+    /** Returns for how long the caller certainly holds the lock, even if the cluster does not answer any more. Zero after a loss. */
     Duration remaining();
 
     /**
-     * Returns a future that completes when the lock is lost, or may soon be. The cluster gives it to another caller only after
-     * {@link #remaining}: for a lock that the client renews, that is a third of its time to live later. Never completes if the
-     * lock is closed before.
+     * Returns a future that completes when the lock is lost, or may soon be. If the client cannot renew a lock, the cluster gives it to
+     * another caller a third of its time to live later. The future of a lock never completes if the lock is closed before. That of a
+     * {@linkplain Elections#campaign(String, String, java.util.function.Consumer) campaign} completes at each end of the term.
      */
     CompletableFuture<Void> lost();
 

@@ -1,76 +1,61 @@
 package io.concord.client;
 
-import io.concord.core.operation.DataOperation;
-import io.concord.core.operation.DataOutcome;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.core.protocol.Routes;
-import io.concord.jcache.transport.Request;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * A lease that is renewed three times in its time to live. It counts as lost when no renewal has succeeded for two thirds of that
- * time, measured from when the last successful one was sent. The cluster counts from a later moment.
- */
-final class KeptLease implements Lease, ConcordClient.Expiring {
+/** A lease that is renewed three times in its time to live. It is lost when no renewal has succeeded for two thirds of that time. */
+final class KeptLease implements Lease {
     private static final int RENEWALS = 3;
     private static final int PAUSES = 10;
 
-    private final ConcordClient client;
+    private final Coordinator coordinator;
+    private final LockHost host;
     private final long id;
     private final Duration ttl;
     private final Duration third;
+    private final Validity validity;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
-    private final Set<Dependent> dependents = ConcurrentHashMap.newKeySet();
-    private final Registrations.Open registration;
-    private volatile long renewedNanos;
-    private volatile boolean over;
+    private final CompletableFuture<Void> revoked = new CompletableFuture<>();
+    private final AtomicBoolean isOver = new AtomicBoolean();
+    private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isLost;
+    private volatile String lastFailure = "the process was paused, or the cluster has not answered";
 
-    /** A lock that ends with the lease. */
-    interface Dependent {
-        /** Returns the prefix of the key that the lock has in the store. */
-        String prefix();
-
-        /** Called when the lease, and with it the lock, is lost. */
-        void lose();
-
-        /** Completes when the application was told of a loss; at once if there is none. */
-        CompletableFuture<Void> told();
-    }
-
-    private KeptLease(ConcordClient client, long id, Duration ttl, long sentNanos) {
-        this.client = client;
+    private KeptLease(Coordinator coordinator, long id, Duration ttl, long sentNanos) {
+        this.coordinator = coordinator;
+        this.host = coordinator.host();
         this.id = id;
         this.ttl = ttl;
         this.third = ttl.dividedBy(RENEWALS);
-        this.renewedNanos = sentNanos;
-        this.registration = client.openLeases().add(this::end);
+        this.validity = new Validity(sentNanos, ttl, third);
     }
 
-    /** Grants a lease to a caller, who may cancel the future. */
-    static CompletableFuture<Lease> grantToCaller(ConcordClient client, Duration ttl) {
-        var granted = grant(client, ttl);
-        var result = granted.<Lease>thenApply(lease -> lease);
-        result.whenComplete((lease, failure) -> {
-            if (result.isCancelled()) {
-                granted.thenAccept(unused -> unused.registration.end());
+    /** Grants a lease. It is revoked if the caller gives up the future. */
+    static CompletableFuture<Lease> grantToCaller(Coordinator coordinator, Duration ttl) {
+        var result = new Awaited<Lease>();
+        grant(coordinator, ttl).whenComplete((lease, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(Waiting.causeOf(failure));
+            } else if (!result.complete(lease)) {
+                lease.closeAsync();
             }
         });
         return result;
     }
 
-    static CompletableFuture<KeptLease> grant(ConcordClient client, Duration ttl) {
-        long sentNanos = client.nanoTime();
-        return client.write(new DataOperation.GrantLease(ttl.toMillis())).thenApply(outcome -> {
-            var lease = new KeptLease(client, ((DataOutcome.LeaseAlive) outcome).leaseId(), ttl, sentNanos);
-            client.expiring().add(lease);
-            lease.awaitLoss();
-            client.later(lease.third, lease::renew);
+    static CompletableFuture<KeptLease> grant(Coordinator coordinator, Duration ttl) {
+        var host = coordinator.host();
+        long sentNanos = host.nanoTime();
+        return host.grantLease(ttl).thenApply(id -> {
+            var lease = new KeptLease(coordinator, id, ttl, sentNanos);
+            if (!coordinator.add(lease)) {
+                lease.closeAsync();
+            }
+            lease.watch();
+            host.after(sentNanos + lease.third.toNanos() - host.nanoTime(), lease::renew);
             return lease;
         });
     }
@@ -80,10 +65,17 @@ final class KeptLease implements Lease, ConcordClient.Expiring {
         return id;
     }
 
+    Validity validity() {
+        return validity;
+    }
+
     @Override
     public Duration remaining() {
-        var left = ttl.minusNanos(client.nanoTime() - renewedNanos);
-        return over || left.isNegative() ? Duration.ZERO : left;
+        long now = host.nanoTime();
+        if (!validity.isSafe(now)) {
+            lose("it was not renewed in time: " + lastFailure);
+        }
+        return isOver.get() ? Duration.ZERO : Duration.ofNanos(validity.endNanos() - now);
     }
 
     @Override
@@ -93,103 +85,82 @@ final class KeptLease implements Lease, ConcordClient.Expiring {
 
     @Override
     public void close() {
-        registration.close();
+        Waiting.quietly(closeAsync(), coordinator.timeout());
     }
 
-    /** Adds a lock that ends with this lease. Notifies it at once if the lease has ended. */
-    void add(Dependent dependent) {
-        dependents.add(dependent);
-        if (over) {
-            dependent.lose();
+    /** Revokes the lease. A leader that has it stops first. */
+    CompletableFuture<?> closeAsync() {
+        if (!isClosed.getAndSet(true)) {
+            coordinator
+                    .endTermsOf(id)
+                    .thenCompose(stopped -> {
+                        isOver.set(true);
+                        validity.end();
+                        coordinator.leaseEnded(this, "its lease was closed");
+                        return host.revokeLease(id);
+                    })
+                    .whenComplete((answer, failure) -> revoked.complete(null));
+        }
+        return revoked;
+    }
+
+    /** Renews the lease at once. Completes when the application was told of a loss, if there is one. */
+    CompletableFuture<?> check(boolean mayAsk) {
+        var renewal = isAlive() && mayAsk ? renewOnce() : CompletableFuture.completedFuture(false);
+        return renewal.thenCompose(renewed -> isLost ? lost : CompletableFuture.completedFuture(null));
+    }
+
+    void lose(String reason) {
+        if (!isOver.getAndSet(true)) {
+            isLost = true;
+            validity.end();
+            host.log(Level.WARNING, "the lease " + id + " is lost, and with it its locks and entries: " + reason, null);
+            coordinator.leaseEnded(this, "its lease is lost: " + reason);
+            host.tell(() -> lost.complete(null));
         }
     }
 
-    void remove(Dependent dependent) {
-        dependents.remove(dependent);
-    }
-
-    @Override
-    public CompletableFuture<?> check(boolean mayAsk) {
-        if (remaining().compareTo(third) <= 0) {
-            lose();
+    private void watch() {
+        if (isAlive()) {
+            host.after(validity.stopNanos() - host.nanoTime(), this::watch);
         }
-        var renewal = mayAsk && !over ? renewOnce() : CompletableFuture.completedFuture(false);
-        return renewal.thenCompose(renewed -> isLost ? told() : CompletableFuture.completedFuture(null));
-    }
-
-    private CompletableFuture<Void> told() {
-        return CompletableFuture.allOf(
-                Stream.concat(Stream.of(lost), dependents.stream().map(Dependent::told))
-                        .toArray(CompletableFuture<?>[]::new));
     }
 
     private void renew() {
-        if (over) {
-            return;
+        if (isAlive()) {
+            renewOnce().thenAccept(renewed -> {
+                if (renewed) {
+                    coordinator.verifyLocksOf(id);
+                }
+                host.after((renewed ? third : third.dividedBy(PAUSES)).toNanos(), this::renew);
+            });
         }
-        renewOnce().thenAccept(renewed -> {
-            if (renewed) {
-                checkDependents();
-            }
-            client.later(renewed ? third : third.dividedBy(PAUSES), this::renew);
-        });
     }
 
     /** Completes with whether the cluster has renewed the lease. */
     private CompletableFuture<Boolean> renewOnce() {
-        long sentNanos = client.nanoTime();
-        return client.connection()
-                .write(new DataOperation.KeepLease(id), third)
-                .handle((reply, failure) -> {
-                    if (failure == null) {
-                        renewedNanos = sentNanos;
-                    } else if (RefusedException.is(Waiting.causeOf(failure), ErrorCode.LEASE_NOT_FOUND)) {
-                        lose();
-                    }
-                    return failure == null;
-                })
-                .toCompletableFuture();
-    }
-
-    /** Finds out whether another client has released a lock that ends with this lease. */
-    private void checkDependents() {
-        var before = List.copyOf(dependents);
-        if (before.isEmpty()) {
-            return;
-        }
-        client.ask(Request.get("lease " + id, Routes.LEASES + "/" + id)).thenAccept(lease -> {
-            var keys = lease.get("entries").elements().stream()
-                    .map(entry -> entry.get("key").text())
-                    .toList();
-            before.stream()
-                    .filter(dependent -> keys.stream().noneMatch(key -> key.startsWith(dependent.prefix())))
-                    .forEach(Dependent::lose);
+        var renewal = validity.sent(ttl, host.nanoTime());
+        return host.keepLease(id, third).handle((answer, thrown) -> {
+            long now = host.nanoTime();
+            if (thrown != null) {
+                validity.forget(renewal);
+                failed(Waiting.causeOf(thrown));
+            } else if (isAlive()) {
+                // Only while it is alive: a lease that was too late once stays lost, as its locks do.
+                validity.confirm(
+                        coordinator.safeguards().contains(Safeguard.COUNT_FROM_SENDING)
+                                ? renewal
+                                : validity.sent(ttl, now),
+                        now);
+            }
+            return thrown == null;
         });
     }
 
-    private void awaitLoss() {
-        var left = remaining().minus(third);
-        if (left.isNegative() || left.isZero()) {
-            lose();
-        } else {
-            client.later(left, this::awaitLoss);
+    private void failed(Throwable failure) {
+        lastFailure = String.valueOf(failure.getMessage());
+        if (RefusedException.is(failure, ErrorCode.LEASE_NOT_FOUND)) {
+            lose("the cluster has ended it");
         }
-    }
-
-    void lose() {
-        if (!over) {
-            isLost = true;
-            over = true;
-            client.expiring().remove(this);
-            dependents.forEach(Dependent::lose);
-            client.complete(lost);
-        }
-    }
-
-    private CompletableFuture<?> end() {
-        over = true;
-        client.expiring().remove(this);
-        dependents.forEach(Dependent::lose);
-        return client.write(new DataOperation.RevokeLease(id));
     }
 }

@@ -1,32 +1,30 @@
 package io.concord.client;
 
-import io.concord.core.model.CoordinationName;
-import io.concord.jcache.transport.Request;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
-/**
- * The queue of a lock, a semaphore or an election.
- *
- * @param subject kind and name, for messages
- * @param path of its requests
- */
-record LockQueue(String subject, String name, String path) {
-    private static final String VERSION = "/v1/";
+/** The queue of a lock, a semaphore or an election in the cluster. The futures fail with a {@link ConcordException}. */
+interface LockQueue {
+    String name();
 
-    /** @param route one of {@link io.concord.core.protocol.Routes}, with {@code {name}} */
-    static LockQueue of(String kind, String route, String name) {
-        return new LockQueue(kind + " '" + name + "'", name, route.replace("{name}", CoordinationName.require(name)));
-    }
+    /** Returns kind and name, for messages. */
+    String subject();
 
-    /** Returns the prefix of the keys that the callers in the queue have in the store. */
-    String prefix() {
-        return path.substring(VERSION.length()) + "/";
-    }
+    /** Returns the prefix of the keys that the places have in the store. */
+    String prefix();
 
-    Request post() {
-        return Request.post(subject, path);
-    }
+    String fence(long token);
 
-    Request delete() {
-        return Request.delete(subject, path);
-    }
+    /**
+     * Joins the queue, or goes on at the same place. Completes with the token when the place holds the lock. After the time to wait,
+     * leaves the queue and fails with {@code lock-held}.
+     */
+    CompletableFuture<Long> ask(LockState.Place place, Duration wait);
+
+    CompletableFuture<?> extend(long token, Duration ttl);
+
+    /** Completes with whether the queue had the entry. */
+    CompletableFuture<Boolean> release(long token);
+
+    CompletableFuture<Boolean> contains(long token);
 }

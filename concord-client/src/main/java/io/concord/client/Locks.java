@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 
 /**
  * Locks that one caller at a time can hold, in all processes that use the cluster. Callers get a lock in the order in which they
- * asked for it. Names have 1 to 128 letters, digits, {@code .}, {@code _}, {@code -}, {@code :} and {@code @}.
+ * asked for it. A name is any text of 1 to 160 bytes without control characters.
  *
  * <p>A lock outlives changes of the cluster's leader. If the client fails, the lock ends after 30 seconds; {@link #with} sets
  * another time.
@@ -17,7 +17,6 @@ public interface Locks {
     /**
      * Waits for a lock.
      *
-     * @param wait at most a day
      * @throws RefusedException with the code {@code lock-held} if another caller holds the lock all the time; the message names it
      * @throws UnavailableException if the thread is interrupted; the client then withdraws the request
      */
@@ -25,7 +24,10 @@ public interface Locks {
         return Waiting.forLock(acquireAsync(name, wait));
     }
 
-    /** Like {@link #acquire}. {@code cancel} withdraws the request. */
+    /**
+     * Like {@link #acquire}. The request is withdrawn if the caller cancels or completes the future, as {@code orTimeout} does, or
+     * does that to all stages that it has made from the future. A {@code get} that times out changes nothing.
+     */
     CompletableFuture<HeldLock> acquireAsync(String name, Duration wait);
 
     /** Returns a lock if it is free; otherwise empty. */
@@ -56,14 +58,20 @@ public interface Locks {
 
     /**
      * Returns a lock as {@code java.util.concurrent} has it, not locked yet. The thread that holds it can lock it again, also
-     * through another object of the same client. {@code unlock} throws a {@link RefusedException} with the code {@code lock-lost}
-     * if another caller may have had the lock in the meantime. There are no conditions.
+     * through another object of the same client. It is fair, also for {@code tryLock}, and has no conditions.
+     *
+     * <p>If the thread has lost the lock, its next attempt to lock it fails: {@code tryLock} returns false, and {@code lock} throws a
+     * {@link RefusedException} with the code {@code lock-lost}. A later attempt acquires the lock anew. The last {@code unlock} of the lost
+     * lock throws that exception, too.
      */
     Lock reentrantLock(String name);
 
     /**
-     * Returns a lock that several threads and processes can hold for reading, or one for writing. A thread that writes can lock it
-     * for reading, too. One that only reads cannot lock it for writing, which throws an {@link IllegalMonitorStateException}.
+     * Returns a lock like {@link #reentrantLock} that several threads and processes can hold for reading, or one for writing.
+     *
+     * <p>A thread that writes can lock it for reading, too, and then unlock it for writing. Other readers then get in, unless a
+     * writer is waiting. A thread that only reads cannot lock it for writing: {@code tryLock} returns false, and {@code lock} throws an
+     * {@link IllegalMonitorStateException} instead of waiting for ever.
      */
     ReadWriteLock readWriteLock(String name);
 }

@@ -3,64 +3,70 @@ package io.concord.client;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
-import io.concord.jcache.transport.Request;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 
-/** The locks of a client. By default, all of them end with one lease. */
-final class QueuedLocks implements Locks {
-    private final ConcordClient client;
-    private final Session session;
-    private final ThreadLocks threads;
-    private final Claim.Term term;
-    private final boolean shared;
-
-    QueuedLocks(ConcordClient client) {
-        this.client = client;
-        this.session = new Session(client);
-        this.threads = new ThreadLocks();
-        this.term = new Claim.Term.Leased(session::lease);
-        this.shared = false;
-    }
-
-    private QueuedLocks(QueuedLocks base, Claim.Term term, boolean shared) {
-        this.client = base.client;
-        this.session = base.session;
-        this.threads = base.threads;
-        this.term = term;
-        this.shared = shared;
+/** The locks of a client, with one lifetime and one way of sharing. */
+record QueuedLocks(ConcordClient client, ThreadLocks threads, Claim.Lifetime lifetime, boolean isShared)
+        implements Locks, ThreadLocks.Source {
+    /** Returns the locks that end with the lease of the client. */
+    static QueuedLocks of(ConcordClient client) {
+        var coordinator = client.coordinator();
+        return new QueuedLocks(
+                client,
+                new ThreadLocks(coordinator.safeguards()),
+                new Claim.Lifetime.Leased(coordinator::session),
+                false);
     }
 
     @Override
     public CompletableFuture<HeldLock> acquireAsync(String name, Duration wait) {
-        var queue = LockQueue.of("lock", Routes.LOCK, name);
-        return acquire(queue, shared ? queue.post().with(QueryParameters.SHARED, true) : queue.post(), wait);
+        return acquire(name, isShared, wait);
     }
 
-    CompletableFuture<HeldLock> acquirePermit(String name, int permits, Duration wait) {
-        var queue = LockQueue.of("semaphore", Routes.SEMAPHORE, name);
-        return acquire(queue, queue.post().with(QueryParameters.PERMITS, permits), wait);
+    @Override
+    public CompletableFuture<HeldLock> acquire(String name, boolean shared, Duration wait) {
+        return acquire(
+                new RemoteQueue(
+                        client,
+                        "lock",
+                        Routes.LOCK,
+                        name,
+                        request -> shared ? request.with(QueryParameters.SHARED, true) : request),
+                wait);
     }
 
-    /** @param request asks for the lock, see {@link Claim} */
-    CompletableFuture<HeldLock> acquire(LockQueue queue, Request request, Duration wait) {
-        return new Claim(client, queue, request, term, wait).begin();
+    @Override
+    public CompletableFuture<HeldLock> share(HeldLock exclusive, boolean mayWait) {
+        // A lock with a time to live keeps the rest of it, and that is known only now.
+        boolean isLeased = lifetime instanceof Claim.Lifetime.Leased;
+        var rest = isLeased ? lifetime : new Claim.Lifetime.Fixed(exclusive.remaining());
+        return new Claim(
+                        client.coordinator(),
+                        new Downgrade(client, exclusive),
+                        rest,
+                        mayWait && isLeased ? Claim.WAIT_MAX : Duration.ZERO)
+                .begin();
+    }
+
+    CompletableFuture<HeldLock> acquire(LockQueue queue, Duration wait) {
+        return new Claim(client.coordinator(), queue, lifetime, wait).begin();
     }
 
     @Override
     public Locks shared() {
-        return new QueuedLocks(this, term, true);
+        return new QueuedLocks(client, threads, lifetime, true);
     }
 
     @Override
-    public Locks with(Ttl ttl) {
+    public QueuedLocks with(Ttl ttl) {
         if (ttl.lease() instanceof KeptLease lease) {
-            return new QueuedLocks(this, new Claim.Term.Leased(() -> alive(lease)), shared);
+            return new QueuedLocks(client, threads, new Claim.Lifetime.Leased(() -> alive(lease)), isShared);
         }
         if (ttl.argument() instanceof Duration duration) {
-            return new QueuedLocks(this, new Claim.Term.Fixed(duration), shared);
+            return new QueuedLocks(client, threads, new Claim.Lifetime.Fixed(duration), isShared);
         }
         throw new IllegalArgumentException("a lock needs a duration as its time to live, or a lease of this client");
     }
@@ -75,23 +81,13 @@ final class QueuedLocks implements Locks {
 
     @Override
     public Lock reentrantLock(String name) {
-        return threads.lock(this, name, shared);
+        return threads.lock(this, name, isShared);
     }
 
     @Override
     public ReadWriteLock readWriteLock(String name) {
-        var reading = shared().reentrantLock(name);
-        var writing = new QueuedLocks(this, term, false).reentrantLock(name);
-        return new ReadWriteLock() {
-            @Override
-            public Lock readLock() {
-                return reading;
-            }
-
-            @Override
-            public Lock writeLock() {
-                return writing;
-            }
-        };
+        return new Pair(threads.lock(this, name, true), threads.lock(this, name, false));
     }
+
+    private record Pair(Lock readLock, Lock writeLock) implements ReadWriteLock {}
 }

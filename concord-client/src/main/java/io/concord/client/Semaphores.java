@@ -10,7 +10,6 @@ public interface Semaphores {
      * Waits for one of the permits.
      *
      * @param permits how many callers can hold a permit at the same time, from 1 to 100; all callers give the same number
-     * @param wait at most a day
      * @throws RefusedException with the code {@code lock-held} if others hold all permits all the time
      * @throws UnavailableException if the thread is interrupted; the client then withdraws the request
      */
@@ -34,5 +33,10 @@ public interface Semaphores {
     /** Like {@link #tryAcquire(String, int, Duration)}. {@code cancel} withdraws the request. */
     default CompletableFuture<Optional<HeldLock>> tryAcquireAsync(String name, int permits, Duration wait) {
         return Waiting.unlessHeld(acquireAsync(name, permits, wait));
+    }
+
+    /** Returns the same semaphores with another time to live for a permit, see {@link Locks#with}. */
+    default Semaphores with(Ttl ttl) {
+        throw new UnsupportedOperationException("these semaphores have no other time to live");
     }
 }

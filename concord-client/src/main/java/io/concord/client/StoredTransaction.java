@@ -132,6 +132,11 @@ final class StoredTransaction implements Transaction {
 
     @Override
     public CompletableFuture<Committed> commitAsync() {
+        return commitAsync(client.connection().newRequestId());
+    }
+
+    /** Commits with this id, so that the cluster carries out equal transactions once. */
+    CompletableFuture<Committed> commitAsync(String requestId) {
         if (committed) {
             throw new IllegalStateException("the transaction was committed before; begin a new one");
         }
@@ -140,8 +145,9 @@ final class StoredTransaction implements Transaction {
                 .with("compare", conditions)
                 .with("then", steps.stream().map(Step::json).toList())
                 .with("else", otherwise.stream().map(Step::json).toList());
-        var request =
-                Request.post("the transaction", Routes.TRANSACTIONS).withBody("application/json", body.toString());
+        var request = Request.post("the transaction", Routes.TRANSACTIONS)
+                .withBody("application/json", body.toString())
+                .withHeader(Headers.IDEMPOTENCY_KEY, requestId);
         return client.ask(fence.map(text -> request.withHeader(Headers.FENCE, text))
                         .orElse(request))
                 .thenApply(answer -> {

@@ -35,6 +35,10 @@ public final class Ttl implements PutOption {
         return new Ttl(Expiry.withLease(lease.id()), QueryParameters.LEASE, lease.id(), lease);
     }
 
+    static Ttl ofLease(long id) {
+        return new Ttl(Expiry.withLease(id), QueryParameters.LEASE, id, null);
+    }
+
     /** Lets the entry stay until it is deleted. */
     public static Ttl never() {
         return NEVER;

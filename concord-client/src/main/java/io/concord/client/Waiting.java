@@ -33,8 +33,24 @@ final class Waiting {
         return await(future, "the request for the lock is withdrawn", UnavailableException::new);
     }
 
-    /** Waits for a lock even if the thread is interrupted. */
-    static HeldLock uninterruptibly(CompletableFuture<HeldLock> future) {
+    /** Waits like the methods of {@code java.util.concurrent}: an interrupt clears the flag and cancels the future. */
+    static <T> T interruptibly(CompletableFuture<T> future) throws InterruptedException {
+        try {
+            return future.get();
+        } catch (InterruptedException e) {
+            if (future.cancel(true)) {
+                throw e;
+            }
+            // The answer came first. It may be a lock, which only the caller can release.
+            Thread.currentThread().interrupt();
+            return uninterruptibly(future);
+        } catch (ExecutionException e) {
+            throw thrown(e);
+        }
+    }
+
+    /** Waits even if the thread is interrupted. */
+    static <T> T uninterruptibly(CompletableFuture<T> future) {
         boolean isInterrupted = false;
         try {
             while (true) {
@@ -76,33 +92,31 @@ final class Waiting {
         }
     }
 
-    /** Like {@link #unlessHeld(Supplier)}. {@code cancel} withdraws the request, or releases a lock that has just been acquired. */
+    /** Like {@link #unlessHeld(Supplier)}. If the caller gives up, the request is withdrawn, or a lock that has just come is released. */
     static CompletableFuture<Optional<HeldLock>> unlessHeld(CompletableFuture<HeldLock> acquiring) {
-        var result = acquiring.thenApply(Optional::of).exceptionally(thrown -> {
-            if (RefusedException.is(causeOf(thrown), ErrorCode.LOCK_HELD)) {
-                return Optional.empty();
+        var result = new Awaited<Optional<HeldLock>>();
+        acquiring.whenComplete((lock, thrown) -> {
+            if (thrown == null) {
+                if (!result.complete(Optional.of(lock))) {
+                    lock.closeAsync();
+                }
+            } else if (RefusedException.is(causeOf(thrown), ErrorCode.LOCK_HELD)) {
+                result.complete(Optional.empty());
+            } else {
+                result.completeExceptionally(causeOf(thrown));
             }
-            throw thrown instanceof CompletionException known ? known : new CompletionException(thrown);
         });
-        result.whenComplete((lock, failure) -> {
-            if (result.isCancelled() && !acquiring.cancel(true)) {
-                acquiring.thenAccept(HeldLock::closeAsync);
-            }
-        });
+        result.afterwards(() -> acquiring.cancel(true));
         return result;
     }
 
     private static <T> T await(
             CompletableFuture<T> future, String effect, BiFunction<String, Throwable, ConcordException> interruption) {
         try {
-            return future.get();
+            return interruptibly(future);
         } catch (InterruptedException e) {
-            // First, because an interrupted thread cannot read the token file for the request that this may send.
-            future.cancel(true);
             Thread.currentThread().interrupt();
             throw interruption.apply(INTERRUPTED + effect, e);
-        } catch (ExecutionException e) {
-            throw thrown(e);
         }
     }
 

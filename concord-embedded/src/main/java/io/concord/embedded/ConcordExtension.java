@@ -1,9 +1,7 @@
 package io.concord.embedded;
 
-import java.lang.reflect.Constructor;
-import org.junit.jupiter.api.extension.TestInstancePostProcessor;
-import org.junit.jupiter.api.extension.TestInstancePreDestroyCallback;
 import io.concord.client.Concord;
+import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,15 +14,17 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.junit.jupiter.api.extension.TestInstancePreDestroyCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Does what {@link ConcordTest} promises. It uses only what JUnit 5.9 has, too. */
 final class ConcordExtension
         implements BeforeAllCallback,
                 TestInstancePreConstructCallback,
-TestInstancePostProcessor,
-TestInstancePreDestroyCallback,
+                TestInstancePostProcessor,
+                TestInstancePreDestroyCallback,
                 BeforeEachCallback,
                 AfterEachCallback,
                 ParameterResolver {

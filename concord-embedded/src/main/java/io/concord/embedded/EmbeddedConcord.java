@@ -2,6 +2,7 @@ package io.concord.embedded;
 
 import io.concord.client.Concord;
 import io.concord.client.ConcordBuilder;
+import io.concord.core.model.CoordinationName;
 import io.concord.embedded.bridge.Server;
 import io.concord.jcache.spi.EmbeddedLink;
 import java.lang.System.Logger.Level;
@@ -97,7 +98,7 @@ public final class EmbeddedConcord implements AutoCloseable {
     /**
      * Moves the time of the store ahead. When this returns, the entries, leases, locks and sessions that were due have expired, and
      * their holders know. For the clients it is like a pause of their process: they have renewed nothing meanwhile. The wall clock
-     * stays, and with it the expiry of tokens and all timeouts.
+     * stays, and with it the expiry of tokens and the timeouts of requests.
      *
      * @throws IllegalArgumentException if the time is negative
      */
@@ -112,7 +113,9 @@ public final class EmbeddedConcord implements AutoCloseable {
      * @throws IllegalStateException if no caller holds the lock
      */
     public void revokeLock(String name) {
-        revoked(store.call(server -> server.removeHolders(name)), "no caller holds the lock '" + name + "'");
+        revoked(
+                store.call(server -> server.removeHolders(CoordinationName.encode(name))),
+                "no caller holds the lock '" + name + "'");
     }
 
     /**
@@ -121,7 +124,9 @@ public final class EmbeddedConcord implements AutoCloseable {
      * @throws IllegalStateException if the election has no leader
      */
     public void revokeLeadership(String election) {
-        revoked(store.call(server -> server.removeLeader(election)), "the election '" + election + "' has no leader");
+        revoked(
+                store.call(server -> server.removeLeader(CoordinationName.encode(election))),
+                "the election '" + election + "' has no leader");
     }
 
     /**

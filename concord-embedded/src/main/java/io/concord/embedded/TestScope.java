@@ -1,8 +1,8 @@
 package io.concord.embedded;
 
 import io.concord.client.Concord;
-import java.util.IdentityHashMap;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -3,9 +3,9 @@ package io.concord.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.concord.client.Instance;
 import io.concord.client.Concord;
 import io.concord.client.Entry;
+import io.concord.client.Instance;
 import io.concord.jcache.ConcordCachingProvider;
 import java.time.Duration;
 import java.util.List;

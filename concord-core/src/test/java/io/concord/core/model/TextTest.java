@@ -55,15 +55,6 @@ class TextTest {
     }
 
     @Test
-    void the_name_of_a_lock_can_stand_in_a_path() {
-        assertThat(CoordinationName.require("10.0.0.7:8080")).isEqualTo("10.0.0.7:8080");
-        assertInvalid(
-                () -> CoordinationName.require("a/b\n"),
-                "'a/b\\u{a}' cannot be the name of a lock, a service or an instance; it must have 1 to 128 letters,"
-                        + " digits, '.', '_', '-', ':' or '@', and begin with a letter or digit");
-    }
-
-    @Test
     void invalid_characters_in_request_ids_and_content_types_are_reported_as_hex_numbers() {
         assertInvalid(
                 () -> new RequestId("a\u001bb"),

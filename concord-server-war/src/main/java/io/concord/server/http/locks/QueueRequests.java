@@ -1,5 +1,6 @@
 package io.concord.server.http.locks;
 
+import io.concord.core.model.CoordinationName;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Value;
@@ -183,6 +184,10 @@ public final class QueueRequests {
             throw ContainerProblems.asFailure(ErrorCode.NOT_FOUND);
         }
         var parts = path.split("/", 4);
+        if (!CoordinationName.isEncoded(parts[3])) {
+            throw RequestFailure.invalid("'" + Escaped.beginning(parts[3])
+                    + "' is not the name of a lock in the form for keys, such as nightly or orders~2F42");
+        }
         return new LockName(parts[2].equals("locks") ? LockName.Kind.LOCK : LockName.Kind.SEMAPHORE, parts[3]);
     }
 

@@ -7,6 +7,7 @@ import io.concord.core.model.Comparison;
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
+import io.concord.core.model.Escaped;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
@@ -82,7 +83,7 @@ public class ServiceResource extends StoreResource {
     @GET
     @Path("{name}")
     public CompletionStage<Response> get(@PathParam("name") String service) {
-        return instances(PREFIX + CoordinationName.require(service) + "/");
+        return instances(PREFIX + CoordinationName.ofPath(service) + "/");
     }
 
     private CompletionStage<Response> instances(String prefix) {
@@ -123,8 +124,8 @@ public class ServiceResource extends StoreResource {
                 List.of(new DataOperation.Put(at, value, Precondition.none(), expiry, false)));
         return carryOut(write, registration, subject(id), (DataOutcome.Executed executed) -> {
             var registered = Json.createObjectBuilder()
-                    .add("service", service)
-                    .add("id", id)
+                    .add("service", CoordinationName.decode(service))
+                    .add("id", CoordinationName.decode(id))
                     .addAll(Json.createObjectBuilder(instance));
             return EntryResponses.json(registered, executed.revision())
                     .status(isNew(executed) ? Response.Status.CREATED : Response.Status.OK);
@@ -141,13 +142,13 @@ public class ServiceResource extends StoreResource {
     }
 
     private static String subject(String id) {
-        return "instance '" + id + "'";
+        return "instance '" + Escaped.text(CoordinationName.decode(id)) + "'";
     }
 
     private static EntryName named(String service, String id) {
         return new EntryName(
                 Namespace.DEFAULT,
-                new Key(PREFIX + CoordinationName.require(service) + "/" + CoordinationName.require(id)));
+                new Key(PREFIX + CoordinationName.ofPath(service) + "/" + CoordinationName.ofPath(id)));
     }
 
     private static JsonObject instance(JsonObject body) {
@@ -185,8 +186,8 @@ public class ServiceResource extends StoreResource {
                 .filter(value -> name.length == 2 && value instanceof JsonObject)
                 .map(value -> {
                     var instance = Json.createObjectBuilder()
-                            .add("service", name[0])
-                            .add("id", name[1])
+                            .add("service", CoordinationName.decode(name[0]))
+                            .add("id", CoordinationName.decode(name[1]))
                             .addAll(Json.createObjectBuilder((JsonObject) value))
                             .add("healthy", isRenewed(entry));
                     return entries.addExpiry(instance, entry).build();

@@ -11,7 +11,8 @@ public final class ContainerProblems {
     public static final String PATH_RULE =
             "the path must be valid percent-encoded UTF-8 without an encoded '/', '\\', '#' or dot segment "
                     + "(give such a key as " + Routes.KV + "?" + QueryParameters.KEY + "=, and such a namespace as "
-                    + Routes.KV + "?" + QueryParameters.NAMESPACE + "=)";
+                    + Routes.KV + "?" + QueryParameters.NAMESPACE
+                    + "=; in the name of a lock or a service, write ~2F in place of %2F)";
 
     private ContainerProblems() {}
 

@@ -3,6 +3,7 @@ package io.concord.server.service.locks;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.model.CoordinationName;
+import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
@@ -14,6 +15,8 @@ import java.util.Optional;
 
 /**
  * The name of a lock, a semaphore or an election. The entries of its queue are in the default namespace, below {@link #prefix}.
+ *
+ * @param name as in a path; the record has it in the form for keys, see {@link CoordinationName}
  */
 public record LockName(Kind kind, String name) {
     /** The kinds of locks, each with a prefix of its own. */
@@ -30,7 +33,7 @@ public record LockName(Kind kind, String name) {
     }
 
     public LockName {
-        CoordinationName.require(name);
+        name = CoordinationName.ofPath(name);
     }
 
     /** Returns the lock whose queue has this key; empty if there is none. */
@@ -42,7 +45,7 @@ public record LockName(Kind kind, String name) {
                 .flatMap(kind -> {
                     int end = text.indexOf('/', kind.prefix.length());
                     var name = text.substring(kind.prefix.length(), Math.max(end, kind.prefix.length()));
-                    return CoordinationName.isValid(name) ? Optional.of(new LockName(kind, name)) : Optional.empty();
+                    return CoordinationName.isEncoded(name) ? Optional.of(new LockName(kind, name)) : Optional.empty();
                 });
     }
 
@@ -73,6 +76,6 @@ public record LockName(Kind kind, String name) {
     /** Returns the kind and the name, such as {@code lock 'nightly'}. */
     @Override
     public String toString() {
-        return kind.name().toLowerCase(Locale.ROOT) + " '" + name + "'";
+        return kind.name().toLowerCase(Locale.ROOT) + " '" + Escaped.text(CoordinationName.decode(name)) + "'";
     }
 }
