@@ -4,6 +4,7 @@ import io.concord.client.Concord;
 import io.concord.client.Locks;
 import io.concord.client.Ttl;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -16,7 +17,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * bin/concord lock nightly} exclude each other.
  */
 public final class ConcordLockProvider implements ExtensibleLockProvider {
-    /** Names that a lock of Concord can have. */
+    /** Names that are those of their lock. Others are hashed, and must stay so: running instances share their locks. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:@-]{0,127}");
 
     private final Locks locks;
@@ -29,9 +30,9 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
     /** Returns the lock if it is free. It ends after {@code lockAtMostFor}, which the cluster measures. */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        return locks.with(Ttl.of(configuration.getLockAtMostFor()))
-                .tryAcquire(lockName(configuration.getName()))
-                .map(held -> new TaskLock(held, configuration));
+        var answer = locks.with(Ttl.of(TaskLock.ttl(configuration.getLockAtMostFor())))
+                .tryAcquireAsync(lockName(configuration.getName()), Duration.ZERO);
+        return TaskLock.await(answer).map(held -> new TaskLock(held, configuration));
     }
 
     private static String lockName(String name) {

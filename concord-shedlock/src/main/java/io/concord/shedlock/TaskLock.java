@@ -4,14 +4,17 @@ import io.concord.client.HeldLock;
 import io.concord.client.RefusedException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /** The lock of a running task. */
 final class TaskLock extends AbstractSimpleLock {
+    private static final Duration TTL_MAX = Duration.ofDays(100 * 365);
+
     private final HeldLock held;
-    private final long beganNanos = System.nanoTime();
 
     TaskLock(HeldLock held, LockConfiguration configuration) {
         super(configuration);
@@ -21,25 +24,40 @@ final class TaskLock extends AbstractSimpleLock {
     /** Releases the lock, or lets it end after {@code lockAtLeastFor}. Does nothing if it was lost. */
     @Override
     protected void doUnlock() {
-        var left = lockConfiguration.getLockAtLeastFor().minusNanos(System.nanoTime() - beganNanos);
+        var elapsed = ttl(lockConfiguration.getLockAtMostFor()).minus(held.remaining());
+        var left = ttl(lockConfiguration.getLockAtLeastFor()).minus(elapsed);
         if (left.toMillis() > 0) {
             extend(left);
         } else {
-            held.close();
+            held.closeAsync().exceptionally(failure -> false).join();
         }
     }
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
-        return extend(configuration.getLockAtMostFor())
+        return extend(ttl(configuration.getLockAtMostFor()))
                 ? Optional.of(new TaskLock(held, configuration))
                 : Optional.empty();
+    }
+
+    /** Returns the time, or the longest one that the cluster takes. */
+    static Duration ttl(Duration time) {
+        return time.compareTo(TTL_MAX) < 0 ? time : TTL_MAX;
+    }
+
+    /** Waits also on an interrupted thread, because a scheduler that shuts down interrupts its tasks. */
+    static <T> T await(CompletableFuture<T> answer) {
+        try {
+            return answer.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     /** Returns false if the lock was lost. */
     private boolean extend(Duration time) {
         try {
-            held.extend(time);
+            await(held.extendAsync(time));
             return true;
         } catch (RefusedException e) {
             if (e.code().equals("lock-lost")) {

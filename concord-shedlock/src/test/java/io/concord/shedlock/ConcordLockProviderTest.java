@@ -1,12 +1,21 @@
 package io.concord.shedlock;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.client.Concord;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.Test;
 
 @ConcordTest
 class ConcordLockProviderTest extends LockProviderContract {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration HOUR = Duration.ofHours(1);
 
     private final EmbeddedConcord store;
 
@@ -25,5 +34,55 @@ class ConcordLockProviderTest extends LockProviderContract {
     @Override
     protected void skip(Duration time) {
         store.advance(time);
+    }
+
+    private Optional<SimpleLock> lock(String name, Duration atMost, Duration atLeast) {
+        return new ConcordLockProvider(store.client().timeout(TIMEOUT).connect())
+                .lock(new LockConfiguration(Instant.now(), name, atMost, atLeast));
+    }
+
+    @Test
+    void an_interrupted_thread_can_lock_extend_and_unlock() {
+        Thread.currentThread().interrupt();
+
+        lock("nightly", HOUR, Duration.ZERO)
+                .orElseThrow()
+                .extend(HOUR, Duration.ZERO)
+                .orElseThrow()
+                .unlock();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(lock("nightly", HOUR, Duration.ZERO)).isPresent();
+    }
+
+    @Test
+    void the_shortest_time_counts_from_the_start_of_the_task() {
+        var lock = lock("nightly", HOUR, Duration.ofMinutes(10)).orElseThrow();
+        store.advance(Duration.ofMinutes(6));
+
+        lock.unlock();
+
+        store.advance(Duration.ofMinutes(3));
+        assertThat(lock("nightly", HOUR, Duration.ZERO)).isEmpty();
+        store.advance(Duration.ofMinutes(1).plusSeconds(5));
+        assertThat(lock("nightly", HOUR, Duration.ZERO)).isPresent();
+    }
+
+    @Test
+    void a_task_can_have_any_longest_time() {
+        lock("nightly", Duration.ofSeconds(Long.MAX_VALUE / 1_000_000_000), Duration.ZERO)
+                .orElseThrow()
+                .unlock();
+
+        assertThat(lock("nightly", HOUR, Duration.ZERO)).isPresent();
+    }
+
+    /** Running instances have this name. */
+    @Test
+    void a_name_with_other_characters_keeps_its_hash(Concord concord) {
+        assertThat(lock("orders/42", HOUR, Duration.ZERO)).isPresent();
+
+        assertThat(concord.locks().tryAcquire("d5642a7a-3ff9-3c02-839e-0a4ee8b8f024"))
+                .isEmpty();
     }
 }

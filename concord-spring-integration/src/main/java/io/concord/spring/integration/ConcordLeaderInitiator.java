@@ -2,8 +2,9 @@ package io.concord.spring.integration;
 
 import io.concord.client.Concord;
 import io.concord.client.HeldLock;
+import io.concord.client.LeaderListener;
 import io.concord.client.Registration;
-import java.util.concurrent.CountDownLatch;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
@@ -57,7 +58,7 @@ public final class ConcordLeaderInitiator implements SmartLifecycle, Application
     @Override
     public synchronized void start() {
         if (campaign == null) {
-            campaign = concord.elections().campaign(candidate.getRole(), candidate.getId(), this::lead);
+            campaign = concord.elections().campaign(candidate.getRole(), candidate.getId(), new Terms());
         }
     }
 
@@ -79,29 +80,38 @@ public final class ConcordLeaderInitiator implements SmartLifecycle, Application
         return campaign != null;
     }
 
-    /** Runs for as long as this instance leads. The client interrupts it when the leadership ends. */
-    private void lead(HeldLock held) {
-        var current = new Leadership(held);
-        leadership = current;
-        try {
-            candidate.onGranted(current);
-            publisher.publishOnGranted(this, current, candidate.getRole());
-            // The candidate may have caught the interrupt itself.
-            if (isRunning() && current.isLeader()) {
-                current.given.await();
+    /** Passes the start and the end of each term to the candidate, and publishes them. */
+    private final class Terms implements LeaderListener {
+        private @Nullable Leadership current;
+
+        @Override
+        public void start(HeldLock held) {
+            var started = new Leadership(held);
+            current = started;
+            leadership = started;
+            try {
+                candidate.onGranted(started);
+                publisher.publishOnGranted(ConcordLeaderInitiator.this, started, candidate.getRole());
+            } catch (InterruptedException e) {
+                started.yield();
             }
-        } catch (InterruptedException e) {
-            // The instance does not lead any more.
-        } finally {
-            candidate.onRevoked(current);
-            publisher.publishOnRevoked(this, current, candidate.getRole());
+        }
+
+        @Override
+        public void stop() {
+            var ended = Objects.requireNonNull(current);
+            try {
+                candidate.onRevoked(ended);
+            } finally {
+                // Also after a failure of the candidate, because Spring stops the endpoints of the role on this event.
+                publisher.publishOnRevoked(ConcordLeaderInitiator.this, ended, candidate.getRole());
+            }
         }
     }
 
     /** One term of this instance as the leader. */
     private final class Leadership implements Context {
         private final HeldLock held;
-        private final CountDownLatch given = new CountDownLatch(1);
 
         Leadership(HeldLock held) {
             this.held = held;
@@ -112,11 +122,10 @@ public final class ConcordLeaderInitiator implements SmartLifecycle, Application
             return held.isHeld();
         }
 
-        /** Gives up the leadership. The instance is a candidate again, behind all others. */
+        /** Gives up the leadership as soon as its end is published. The instance is a candidate again, behind all others. */
         @Override
         public void yield() {
             held.closeAsync();
-            given.countDown();
         }
 
         @Override

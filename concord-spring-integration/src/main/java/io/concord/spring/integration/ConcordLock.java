@@ -2,29 +2,49 @@ package io.concord.spring.integration;
 
 import io.concord.client.HeldLock;
 import io.concord.client.Locks;
+import io.concord.client.RefusedException;
 import io.concord.client.Ttl;
-import io.concord.client.UnavailableException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ConcurrentModificationException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.integration.support.locks.DistributedLock;
 
-/** A lock of the cluster, behind a local lock, so that only one thread of this JVM requests it at a time. */
+/**
+ * A lock of the cluster, behind a local lock, so that only one thread of this JVM requests it at a time. The local lock counts; only
+ * the {@link HeldLock} says whether the lock is held.
+ */
 final class ConcordLock implements DistributedLock {
-    private static final Duration WAIT_MAX = Duration.ofDays(1);
+    private static final String LOCK_LOST = "lock-lost";
+    private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
     private final Locks locks;
     private final String name;
     private final ReentrantLock local = new ReentrantLock();
+
+    /** The calls of {@code unlock} that a thread owes for a lock that it has lost. */
+    // Justification: the count belongs to this lock, and is removed at zero.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<Integer> lostHolds = new ThreadLocal<>();
+
     private volatile long usedNanos = System.nanoTime();
 
     // Only the thread that holds the local lock uses these.
     private @Nullable HeldLock held;
     private @Nullable Duration ttl;
+
+    /** Waits for an answer of the cluster. */
+    private interface Wait<E extends Exception> {
+        Optional<HeldLock> until(CompletableFuture<Optional<HeldLock>> answer) throws E;
+    }
 
     ConcordLock(Locks locks, String name) {
         this.locks = locks;
@@ -45,37 +65,26 @@ final class ConcordLock implements DistributedLock {
         lockUninterruptibly(timeToLive);
     }
 
+    // Justification: the caller unlocks.
+    @SuppressWarnings("LockNotBeforeTry")
     private void lockUninterruptibly(@Nullable Duration timeToLive) {
-        boolean isInterrupted = false;
-        boolean isLocked = false;
-        while (!isLocked) {
-            local.lock();
-            try {
-                isLocked = acquire(WAIT_MAX, timeToLive);
-            } catch (InterruptedException e) {
-                isInterrupted = true;
-            }
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
+        local.lock();
+        if (!acquire(FOREVER, timeToLive, ConcordLock::uninterruptibly)) {
+            throw lost("while the thread held it");
         }
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        do {
-            local.lockInterruptibly();
-        } while (!acquire(WAIT_MAX, null));
+        local.lockInterruptibly();
+        if (!acquire(FOREVER, null, ConcordLock::interruptibly)) {
+            throw lost("while the thread held it");
+        }
     }
 
     @Override
     public boolean tryLock() {
-        try {
-            return local.tryLock() && acquire(Duration.ZERO, null);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return local.tryLock() && acquire(Duration.ZERO, null, ConcordLock::uninterruptibly);
     }
 
     @Override
@@ -86,75 +95,80 @@ final class ConcordLock implements DistributedLock {
     @Override
     public boolean tryLock(Duration waitTime, @Nullable Duration timeToLive) throws InterruptedException {
         long began = System.nanoTime();
-        var wait = waitTime.compareTo(WAIT_MAX) < 0 ? waitTime : WAIT_MAX;
-        if (!local.tryLock(wait.toNanos(), TimeUnit.NANOSECONDS)) {
-            return false;
-        }
-        var left = wait.minusNanos(System.nanoTime() - began);
-        return acquire(left.isNegative() ? Duration.ZERO : left, timeToLive);
+        long nanos = Math.max(0, TimeUnit.NANOSECONDS.convert(waitTime));
+        return local.tryLock(nanos, TimeUnit.NANOSECONDS)
+                && acquire(
+                        Duration.ofNanos(nanos - (System.nanoTime() - began)), timeToLive, ConcordLock::interruptibly);
     }
 
-    /** Acquires the lock in the cluster. The thread holds the local lock, which is released if this fails. */
-    private boolean acquire(Duration wait, @Nullable Duration timeToLive) throws InterruptedException {
+    /**
+     * Acquires the lock in the cluster. The thread has just locked the local lock, and unlocks it again if this fails.
+     *
+     * @return false if the lock was not free in time, or if the thread has held it and has lost it
+     */
+    private <E extends Exception> boolean acquire(Duration time, @Nullable Duration timeToLive, Wait<E> wait) throws E {
         boolean isAcquired = false;
         try {
-            isAcquired = isHeldAlready() || ask(wait, timeToLive);
+            if (local.getHoldCount() > 1) {
+                isAcquired = isStillHeld(timeToLive);
+            } else {
+                held = wait.until((timeToLive == null ? locks : locks.with(Ttl.of(timeToLive)))
+                                .tryAcquireAsync(name, time))
+                        .orElse(null);
+                ttl = timeToLive;
+                isAcquired = held != null;
+            }
             return isAcquired;
         } finally {
             if (!isAcquired) {
-                drop();
+                boolean isLost = held == null;
                 local.unlock();
+                if (isLost) {
+                    dropLocal();
+                }
             }
         }
     }
 
-    /** Returns whether the thread has held the lock before and has not lost it. If it was lost, its earlier locks do not count. */
-    private boolean isHeldAlready() {
-        var before = held;
-        if (before == null || before.isHeld()) {
-            return before != null;
-        }
-        drop();
-        while (local.getHoldCount() > 1) {
-            local.unlock();
-        }
-        return false;
-    }
-
-    private void drop() {
-        if (held != null) {
-            held.closeAsync();
+    /** Starts a time to live again, as Spring's own locks do when a thread locks them again. */
+    private boolean isStillHeld(@Nullable Duration timeToLive) {
+        boolean isHeld = timeToLive == null ? held != null && held.isHeld() : extend(timeToLive);
+        if (!isHeld) {
             held = null;
         }
+        return isHeld;
     }
 
-    private boolean ask(Duration wait, @Nullable Duration timeToLive) throws InterruptedException {
-        try {
-            var acquired = (timeToLive == null ? locks : locks.with(Ttl.of(timeToLive))).tryAcquire(name, wait);
-            held = acquired.orElse(null);
-            ttl = timeToLive;
-            if (timeToLive != null && !wait.isZero()) {
-                // The cluster has added the time to wait.
-                acquired.ifPresent(lock -> lock.extend(timeToLive));
-            }
-            return acquired.isPresent();
-        } catch (UnavailableException e) {
-            if (e.getCause() instanceof InterruptedException && Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            throw e;
+    /** Lets other threads have a lost lock. The caller may never unlock it, as Spring's leader election does not. */
+    private void dropLocal() {
+        while (local.isHeldByCurrentThread()) {
+            lostHolds.set(Objects.requireNonNullElse(lostHolds.get(), 0) + 1);
+            local.unlock();
         }
     }
 
     @Override
     public void unlock() {
+        var owed = lostHolds.get();
+        if (owed != null && !local.isHeldByCurrentThread()) {
+            unlockLost(owed);
+            return;
+        }
         requireOwner();
         boolean isKept = local.getHoldCount() > 1 || release();
         usedNanos = System.nanoTime();
         local.unlock();
         if (!isKept) {
-            throw new ConcurrentModificationException("the lock '" + name + "' was lost before it was unlocked; another"
-                    + " instance may have changed what it protects");
+            throw lost("before it was unlocked");
+        }
+    }
+
+    private void unlockLost(int owed) {
+        if (owed > 1) {
+            lostHolds.set(owed - 1);
+        } else {
+            lostHolds.remove();
+            throw lost("before it was unlocked");
         }
     }
 
@@ -166,11 +180,8 @@ final class ConcordLock implements DistributedLock {
 
     /** Releases the lock in the cluster. Returns whether the thread has held it until now. */
     private boolean release() {
-        var last = held;
+        var last = Objects.requireNonNull(held);
         held = null;
-        if (last == null) {
-            return false;
-        }
         boolean isHeld = last.isHeld();
         try {
             return last.closeAsync().join();
@@ -180,16 +191,65 @@ final class ConcordLock implements DistributedLock {
         }
     }
 
-    /** @param timeToLive from now; null for the same as before */
+    /**
+     * Starts the time to live again, if the lock has one.
+     *
+     * @param timeToLive from now; null for the same as before
+     * @throws RefusedException if the lock was lost
+     */
     void renew(@Nullable Duration timeToLive) {
         requireOwner();
-        var current = held;
-        var before = ttl;
-        if (current != null && before != null) {
-            var next = timeToLive == null ? before : timeToLive;
-            current.extend(next);
-            ttl = next;
+        if (!extend(timeToLive)) {
+            throw new RefusedException(
+                    LOCK_LOST, "the lock '" + name + "' was lost; stop the work that it protects, and unlock it");
         }
+    }
+
+    /** Returns false if the lock was lost. */
+    private boolean extend(@Nullable Duration timeToLive) {
+        var current = Objects.requireNonNull(held);
+        if (ttl == null) {
+            return current.isHeld();
+        }
+        var next = timeToLive == null ? ttl : timeToLive;
+        try {
+            uninterruptibly(current.extendAsync(next));
+            ttl = next;
+            return true;
+        } catch (RefusedException e) {
+            if (e.code().equals(LOCK_LOST)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private ConcurrentModificationException lost(String when) {
+        return new ConcurrentModificationException(
+                "the lock '" + name + "' was lost " + when + "; another instance may have changed what it protects");
+    }
+
+    private static <T> T uninterruptibly(CompletableFuture<T> answer) {
+        try {
+            return answer.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private static <T> T interruptibly(CompletableFuture<T> answer) throws InterruptedException {
+        try {
+            return answer.get();
+        } catch (InterruptedException e) {
+            if (answer.cancel(true)) {
+                throw e;
+            }
+            // The answer came first.
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            // Thrown below, without the wrapper.
+        }
+        return uninterruptibly(answer);
     }
 
     @Override

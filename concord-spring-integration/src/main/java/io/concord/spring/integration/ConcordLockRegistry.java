@@ -14,17 +14,17 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
 
 /**
  * Locks that one thread of all instances can hold at a time. Concord keeps a lock until it is unlocked, or for 30 seconds after
- * its instance has failed. So no scheduler has to renew it. Only locks with their own time to live expire. {@code tryLock} waits
- * for a day at most.
+ * its instance has failed. So no scheduler has to renew it. Only locks with their own time to live expire.
  *
- * <p>If a lock was lost, {@code unlock} throws a {@link java.util.ConcurrentModificationException}. If the cluster does not
+ * <p>If a thread has lost a lock, its next {@code tryLock} returns false. Its next {@code lock} and its last {@code unlock} throw a
+ * {@link java.util.ConcurrentModificationException}. If the cluster does not
  * answer, the methods throw a {@link io.concord.client.ConcordException}.
  */
 public final class ConcordLockRegistry
         implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
     private static final int LOCKS_MAX = 10_000;
 
-    /** Keys that can be part of the name of a lock in the cluster. */
+    /** Keys that are part of the name of their lock. Others are hashed, and must stay so: running instances share their locks. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:@-]{0,63}");
 
     private final Locks locks;
@@ -33,7 +33,7 @@ public final class ConcordLockRegistry
 
     /**
      * @param concord stays open; the application closes it
-     * @param prefix of the names of all locks, such as {@code orders.}, up to 64 letters, digits, dots and dashes. Instances with
+     * @param prefix of the names of all locks, such as {@code orders.}, of up to 96 bytes. Instances with
      *     the same prefix share the locks
      */
     public ConcordLockRegistry(Concord concord, String prefix) {

@@ -134,4 +134,29 @@ class ConcordLeaderInitiatorTest {
 
         assertThat(heard).containsExactly("granted", "interrupted", "revoked, running: false");
     }
+
+    @Test
+    void a_leader_that_yields_keeps_the_leadership_until_its_end_is_published_also_if_the_candidate_fails() {
+        var heard = new CopyOnWriteArrayList<String>();
+        var initiator = new ConcordLeaderInitiator(concord, new AbstractCandidate("one", "reports") {
+            @Override
+            public void onGranted(Context context) {}
+
+            @Override
+            public void onRevoked(Context context) {
+                throw new IllegalStateException("the candidate fails");
+            }
+        });
+        initiator.setApplicationEventPublisher(event -> heard.add(event.getClass()
+                        .getSimpleName() + " "
+                + concord.elections().leader("reports").map(Leader::token).orElse(0L)));
+        initiator.start();
+        await().atMost(TIMEOUT).until(() -> heard.size() == 1);
+
+        initiator.getContext().yield();
+
+        await().atMost(TIMEOUT).until(() -> heard.size() >= 2);
+        assertThat(heard.get(1)).isEqualTo(heard.get(0).replace("OnGranted", "OnRevoked"));
+        initiator.stop();
+    }
 }
