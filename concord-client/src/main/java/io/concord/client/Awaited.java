@@ -11,24 +11,26 @@ import org.jspecify.annotations.Nullable;
  * stages that it has made from it: after {@code acquireAsync(…).thenApply(…).orTimeout(…)}, no code would receive the lock.
  */
 final class Awaited<T> extends CompletableFuture<T> {
-    private final @Nullable Awaited<?> source;
+    /** The future that the client completes; null if that is this one. */
+    private final @Nullable Awaited<?> first;
+
     private final List<Awaited<?>> stages = new CopyOnWriteArrayList<>();
-    private volatile boolean isGivenUp;
 
     Awaited() {
         this(null);
     }
 
-    private Awaited(@Nullable Awaited<?> source) {
-        this.source = source;
+    private Awaited(@Nullable Awaited<?> first) {
+        this.first = first;
     }
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        if (isDone()) {
+        var source = first == null ? this : first;
+        if (source.isDone()) {
             return new CompletableFuture<>();
         }
-        var stage = new Awaited<U>(this);
+        var stage = new Awaited<U>(source);
         stages.add(stage);
         return stage;
     }
@@ -49,49 +51,44 @@ final class Awaited<T> extends CompletableFuture<T> {
 
     /** Runs a task of the client when this future is complete. It does not count as a stage of the caller. */
     void afterwards(Runnable task) {
-        if (whenComplete((value, failure) -> task.run()) instanceof Awaited<?> own) {
-            own.isGivenUp = true;
-        }
+        var own = whenComplete((value, failure) -> task.run());
+        stages.removeIf(stage -> stage == own);
     }
 
+    /** Returns false, and cancels the first future, if no stage would receive its value. */
     @Override
     public boolean complete(T value) {
-        return giveUpIf(super.complete(value));
+        if (first == null) {
+            cancelIfGivenUp();
+        }
+        return tellFirst(super.complete(value));
     }
 
     @Override
     public boolean completeExceptionally(Throwable failure) {
-        return giveUpIf(super.completeExceptionally(failure));
+        return tellFirst(super.completeExceptionally(failure));
     }
 
     @Override
     public boolean cancel(boolean mayInterrupt) {
-        return giveUpIf(super.cancel(mayInterrupt));
+        return tellFirst(super.cancel(mayInterrupt));
     }
 
-    private boolean giveUpIf(boolean hasCompleted) {
-        if (hasCompleted) {
-            giveUp();
+    private boolean tellFirst(boolean result) {
+        if (first != null) {
+            first.cancelIfGivenUp();
         }
-        return hasCompleted;
+        return result;
     }
 
-    /** Tells the source, which is cancelled if it is the first future and no other stage waits for it. */
-    private void giveUp() {
-        if (source == null || source.isDone()) {
-            return;
-        }
-        isGivenUp = true;
-        if (source.stages.stream().allMatch(stage -> stage.isGivenUp)) {
-            source.whenStagesAreGivenUp();
-        }
-    }
-
-    private void whenStagesAreGivenUp() {
-        if (source == null) {
+    private void cancelIfGivenUp() {
+        if (!isDone() && isGivenUp()) {
             cancel(false);
-        } else {
-            giveUp();
         }
+    }
+
+    /** While the first future is open, a stage can only be done because the caller has completed it in another way. */
+    private boolean isGivenUp() {
+        return isDone() || (!stages.isEmpty() && stages.stream().allMatch(Awaited::isGivenUp));
     }
 }

@@ -1,6 +1,7 @@
 package io.concord.client;
 
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +102,8 @@ final class Campaign implements Registration {
         if (last != null) {
             last.resign();
         }
+        // Also a function that has closed its leadership itself, and has gone on.
+        Optional.ofNullable(term()).ifPresent(Term::interruptStart);
         return stopped.thenRun(() -> {
             thread.close();
             coordinator.remove(this);

@@ -27,7 +27,7 @@ final class Claim implements HeldLock {
     private final Lifetime lifetime;
     private final Awaited<HeldLock> result = new Awaited<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final Notice lost = new Notice();
     private final CompletableFuture<Boolean> cleanedUp = new CompletableFuture<>();
     private volatile boolean isLost;
 
@@ -215,9 +215,9 @@ final class Claim implements HeldLock {
         });
     }
 
-    /** Completes when the application was told of a loss; at once if there is none. */
+    /** Completes when the application has handled a loss; at once if there is none. */
     CompletableFuture<?> told() {
-        return isLost ? lost : CompletableFuture.completedFuture(null);
+        return isLost ? lost.handled() : CompletableFuture.completedFuture(null);
     }
 
     private void change(LongConsumer input) {
@@ -346,7 +346,7 @@ final class Claim implements HeldLock {
                         isExpected ? Level.DEBUG : Level.WARNING,
                         "the " + queue.subject() + " is lost: " + reason,
                         null);
-                host.tell(() -> lost.complete(null));
+                host.tell(lost::give);
             });
         }
 

@@ -17,7 +17,7 @@ final class KeptLease implements Lease {
     private final Duration ttl;
     private final Duration third;
     private final Validity validity;
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final Notice lost = new Notice();
     private final CompletableFuture<Void> revoked = new CompletableFuture<>();
     private final AtomicBoolean isOver = new AtomicBoolean();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -104,10 +104,10 @@ final class KeptLease implements Lease {
         return revoked;
     }
 
-    /** Renews the lease at once. Completes when the application was told of a loss, if there is one. */
+    /** Renews the lease at once. Completes when the application has handled a loss, if there is one. */
     CompletableFuture<?> check(boolean mayAsk) {
         var renewal = isAlive() && mayAsk ? renewOnce() : CompletableFuture.completedFuture(false);
-        return renewal.thenCompose(renewed -> isLost ? lost : CompletableFuture.completedFuture(null));
+        return renewal.thenCompose(renewed -> isLost ? lost.handled() : CompletableFuture.completedFuture(null));
     }
 
     void lose(String reason) {
@@ -116,7 +116,7 @@ final class KeptLease implements Lease {
             validity.end();
             host.log(Level.WARNING, "the lease " + id + " is lost, and with it its locks and entries: " + reason, null);
             coordinator.leaseEnded(this, "its lease is lost: " + reason);
-            host.tell(() -> lost.complete(null));
+            host.tell(lost::give);
         }
     }
 

@@ -26,7 +26,8 @@ public interface Locks {
 
     /**
      * Like {@link #acquire}. The request is withdrawn if the caller cancels or completes the future, as {@code orTimeout} does, or
-     * does that to all stages that it has made from the future. A {@code get} that times out changes nothing.
+     * does that to all stages that it has made from the future. A {@code get} that times out changes nothing, and neither does
+     * the end of an outer future in {@code thenCompose}.
      */
     CompletableFuture<HeldLock> acquireAsync(String name, Duration wait);
 

@@ -4,7 +4,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** One term of a leader: it starts the application's work, tells it once to stop, and releases the leadership afterwards. */
 final class Term implements HeldLock {
@@ -13,13 +12,9 @@ final class Term implements HeldLock {
     private final Claim claim;
     private final LeaderListener listener;
     private final LockHost.TermThread thread;
-    private final CompletableFuture<Void> notice = new CompletableFuture<>();
-
-    /** Completes when the stages of {@link #notice} have run. */
-    private final CompletableFuture<Void> noticed = new CompletableFuture<>();
-
+    private final Notice notice = new Notice();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private volatile @Nullable Thread noticeThread;
+    private volatile boolean isClosedByStart;
     private volatile boolean hasStarted;
     private volatile boolean hasFailed;
 
@@ -47,7 +42,6 @@ final class Term implements HeldLock {
 
     /** Starts the term as soon as the client's last one has stopped. */
     void begin() {
-        stopped.thenRun(claim::closeAsync);
         coordinator.afterLastTerm(claim.name(), stopped).thenRun(() -> thread.execute(this::start));
     }
 
@@ -61,17 +55,17 @@ final class Term implements HeldLock {
     }
 
     boolean isInside() {
-        return thread.isCurrent() || Thread.currentThread().equals(noticeThread);
+        return thread.isCurrent() || notice.isInside();
     }
 
-    /** Completes when the application was told of the end; at once if the term goes on. */
+    /** Completes when the application has stopped; at once if the term goes on. */
     CompletableFuture<?> told() {
-        return hasStarted && !isHeld() ? notice : CompletableFuture.completedFuture(null);
+        return hasStarted && !isHeld() ? stopped : CompletableFuture.completedFuture(null);
     }
 
     private void start() {
         if (!isHeld()) {
-            stopped.complete(null);
+            finish();
             return;
         }
         hasStarted = true;
@@ -90,20 +84,22 @@ final class Term implements HeldLock {
         if (!coordinator.safeguards().contains(Safeguard.RELEASE_AFTER_STOP)) {
             claim.closeAsync();
         }
-        interruptStart();
-        host.tell(() -> {
-            noticeThread = Thread.currentThread();
-            if (claim.isLost() || coordinator.safeguards().contains(Safeguard.NOTICE_AT_EVERY_END)) {
-                notice.complete(null);
-            }
-            noticeThread = null;
-            noticed.complete(null);
-        });
+        if (!isClosedByStart) {
+            interruptStart();
+        }
+        boolean isTold = claim.isLost() || coordinator.safeguards().contains(Safeguard.NOTICE_AT_EVERY_END);
+        host.tell(isTold ? notice::give : () -> notice.handled().complete(null));
     }
 
     private void stop() {
         call(listener::stop, "stop");
-        noticed.thenRun(() -> stopped.complete(null));
+        notice.handled().thenRun(this::finish);
+    }
+
+    /** Begins the release first, so that a client that waits for the stop also waits for the release. */
+    private void finish() {
+        claim.closeAsync();
+        stopped.complete(null);
     }
 
     /** Runs the application's code, and returns false if it throws. */
@@ -126,8 +122,10 @@ final class Term implements HeldLock {
         isStarting = now;
     }
 
-    private synchronized void interruptStart() {
-        if (isStarting && !(thread.isCurrent() && !claim.isLost())) {
+    /** Interrupts a start that still runs, but only once. */
+    synchronized void interruptStart() {
+        if (isStarting) {
+            isStarting = false;
             thread.interrupt();
         }
     }
@@ -172,9 +170,12 @@ final class Term implements HeldLock {
 
     @Override
     public CompletableFuture<Boolean> closeAsync() {
+        if (thread.isCurrent()) {
+            isClosedByStart = true;
+        }
         claim.resign();
         if (isClosedByFunction()) {
-            noticed.thenRun(claim::closeAsync);
+            notice.handled().thenRun(claim::closeAsync);
         }
         return claim.cleanedUp();
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -129,7 +130,8 @@ class LockRulesTest {
         concord.elections().campaign("scheduler", "next", next);
         awaitPlaces(concord, "elections/scheduler/", 2);
 
-        store.revokeLeadership("scheduler");
+        // In the background, because it waits for the stop.
+        new Thread(() -> store.revokeLeadership("scheduler")).start();
 
         await().during(Duration.ofMillis(300))
                 .atMost(PATIENCE)
@@ -179,6 +181,72 @@ class LockRulesTest {
         lock.close();
 
         assertThat(waiting).succeedsWithin(PATIENCE).isEqualTo(true);
+    }
+
+    @Test
+    void a_lock_that_comes_after_its_caller_has_gone_another_way_is_released(Concord concord, Concord other) {
+        var lock = other.locks().acquire("nightly", Duration.ZERO);
+        var timeout = new CompletableFuture<HeldLock>();
+        var slow = concord.locks().acquireAsync("nightly", HOUR).thenRun(() -> heard.add("slow"));
+        concord.locks().acquireAsync("nightly", HOUR).acceptEither(timeout, held -> heard.add("either " + held));
+        awaitPlaces(other, "locks/nightly/", 3);
+        timeout.complete(null);
+        var handled = slow.exceptionally(failure -> {
+            lock.close();
+            awaitPlaces(other, "locks/nightly/", 0);
+            return null;
+        });
+
+        slow.completeExceptionally(new IllegalStateException("the caller gives up"));
+
+        assertThat(handled).isCompleted();
+        assertThat(heard).containsExactly("either null");
+    }
+
+    @Test
+    void a_function_that_ends_its_own_candidacy_is_interrupted(Concord concord) {
+        var candidate = new CompletableFuture<Registration>();
+        candidate.complete(concord.elections().campaign("scheduler", "node-7", leadership -> {
+            candidate.join().close();
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                heard.add("interrupted");
+            }
+        }));
+
+        await().atMost(PATIENCE).until(() -> heard.contains("interrupted"));
+        awaitPlaces(concord, "elections/scheduler/", 0);
+    }
+
+    @Test
+    void a_closed_client_has_released_a_leadership_with_a_time_to_live(Concord other) {
+        for (int i = 0; i < 20; i++) {
+            var concord = store.connect();
+            var leads = new CompletableFuture<HeldLock>();
+            concord.elections().with(Ttl.of(HOUR)).campaign("scheduler", "node-7", leads::complete);
+            assertThat(leads).succeedsWithin(PATIENCE);
+
+            concord.close();
+
+            assertThat(other.elections().leader("scheduler")).isEmpty();
+        }
+    }
+
+    @Test
+    void a_thread_that_waits_for_the_end_of_a_term_runs_none_of_its_stages(Concord concord) {
+        var leads = new CompletableFuture<HeldLock>();
+        var candidate = concord.elections().campaign("scheduler", "node-7", leads::complete);
+        var lost = leads.join().lost();
+        var worker = new Thread(lost::join, "worker");
+        lost.thenRun(() -> heard.add(Thread.currentThread().getName()));
+        lost.thenRun(() -> await().until(() -> !worker.isAlive()));
+        worker.start();
+        await().until(() -> worker.getState() == Thread.State.WAITING);
+
+        candidate.close();
+
+        assertThat(heard).hasSize(1).doesNotContain("worker");
     }
 
     @Test

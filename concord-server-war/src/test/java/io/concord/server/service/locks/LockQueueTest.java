@@ -17,6 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -91,8 +92,17 @@ class LockQueueTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a/b", ".a", "a b", "é", "a;7"})
-    void a_name_has_only_characters_that_can_stand_in_paths_and_fences(String name) {
+    @CsvSource({"a/b, a~2Fb", ".a, ~2Ea", "a b, a~20b", "é, ~C3~A9", "a;7, a~3B7"})
+    void a_name_stands_in_keys_and_fences_with_escapes(String name, String escaped) {
+        var lock = new LockName(LockName.Kind.LOCK, name);
+
+        assertThat(lock.prefix()).isEqualTo("locks/" + escaped + "/");
+        assertThat(lock.fence(7)).isEqualTo(escaped + ";7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a\nb", "a~00"})
+    void a_name_is_not_empty_and_has_no_control_character(String name) {
         assertThatThrownBy(() -> new LockName(LockName.Kind.LOCK, name)).isInstanceOf(InvalidValueException.class);
     }
 
