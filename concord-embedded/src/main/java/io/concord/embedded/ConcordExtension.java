@@ -44,13 +44,19 @@ final class ConcordExtension
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        scope(context);
+        var scope = scope(context);
+        // An instance that exists already serves all tests, so its writes stay.
+        scope.takeMark();
+        // Spring starts the application later, because @BeforeAll methods may prepare something for it.
+        if (!scope.isSpring()) {
+            store(context);
+        }
     }
 
-    /** With one instance for all tests, this comes before {@link #beforeAll}, and Spring starts the application in between. */
+    /** Marks the state before the constructors write. With one instance for all tests, this comes before {@link #beforeAll}. */
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
-        scope(context);
+        scope(context).markOnce(store(context));
     }
 
     @Override
@@ -66,11 +72,10 @@ final class ConcordExtension
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        var store = store(context);
-        store.markOnce();
-        boolean hasApplication = scope(context).isSpring();
+        var scope = scope(context);
+        scope.markOnce(store(context));
         // JUnit closes this after the clients of the test, and before it creates the instance for the next one.
-        context.getStore(NAMESPACE).put(store, new Closing<AutoCloseable>(() -> store.reset(hasApplication)));
+        scope.takeMark().ifPresent(mark -> context.getStore(NAMESPACE).put(mark, new Closing<>(mark)));
     }
 
     /** Ends the faults before JUnit closes the clients, which would wait for their timeout. */
@@ -106,7 +111,15 @@ final class ConcordExtension
         if (scope.isSpring()) {
             scope.use(SpringTests.storeOf(context));
         }
-        return scope.store().orElseThrow();
+        var store = scope.store().orElseThrow();
+        // The writes of @BeforeAll methods end with their class, because other classes may share the store.
+        classes(context).findFirst().ifPresent(own -> {
+            var key = List.of(store, own.getUniqueId());
+            if (own.getStore(NAMESPACE).get(key) == null) {
+                own.getStore(NAMESPACE).put(key, new Closing<>(store.mark(scope.isSpring())));
+            }
+        });
+        return store;
     }
 
     /** Returns the scope of the nearest class that has the annotation. Its nested classes share it. */

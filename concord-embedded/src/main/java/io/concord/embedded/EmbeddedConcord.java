@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +36,12 @@ public final class EmbeddedConcord implements AutoCloseable {
 
     private final Store.Link own;
     private final Store store;
-    private final AtomicBoolean marked = new AtomicBoolean();
-    private volatile boolean available = true;
+    private final Faults faults;
 
     private EmbeddedConcord(Store.Link own) {
         this.own = own;
         this.store = own.store();
+        this.faults = new Faults(store);
     }
 
     /** Starts an empty store in memory, with a free port and a random token. */
@@ -73,7 +72,7 @@ public final class EmbeddedConcord implements AutoCloseable {
 
     /** Returns a builder for a client like that of {@link #connect}, for example with a shorter timeout. */
     public ConcordBuilder client() {
-        store.run(server -> {});
+        store.requireRunning();
         return Concord.builder().endpoints(address());
     }
 
@@ -134,8 +133,7 @@ public final class EmbeddedConcord implements AutoCloseable {
      * of the client is over.
      */
     public Fault makeUnavailable() {
-        setAvailable(false);
-        return once(() -> setAvailable(true));
+        return faults.makeUnavailable();
     }
 
     /**
@@ -190,19 +188,17 @@ public final class EmbeddedConcord implements AutoCloseable {
         store.run(server -> server.put(key, text));
     }
 
-    /** Remembers the present state for {@link #reset}, unless an earlier call has. */
-    void markOnce() {
-        if (!marked.getAndSet(true)) {
-            store.run(Server::mark);
-        }
-    }
-
     /**
-     * Ends all faults and brings back the marked state.
+     * Returns what ends all faults and brings back the present state.
      *
      * @param hasApplication whether an application goes on running. It may have created a namespace, and does not do so again
      */
-    void reset(boolean hasApplication) {
+    AutoCloseable mark(boolean hasApplication) {
+        var mark = store.call(Server::mark);
+        return () -> reset(mark, hasApplication);
+    }
+
+    private void reset(Object mark, boolean hasApplication) {
         if (store.links().isEmpty()) {
             // Spring has closed a context that the test made dirty.
             return;
@@ -212,21 +208,12 @@ public final class EmbeddedConcord implements AutoCloseable {
         boolean hasCaches = store.links().stream()
                 .flatMap(link -> link.client().stream())
                 .anyMatch(client -> !(client instanceof Concord));
-        store.run(server -> server.reset(hasApplication || hasCaches));
+        store.run(server -> server.reset(mark, hasApplication || hasCaches));
         tellClients();
     }
 
     void endFaults() {
-        store.links().forEach(link -> link.relay().setState(Relay.State.OPEN));
-        setAvailable(true);
-    }
-
-    private void setAvailable(boolean now) {
-        // A fault may be closed after the store.
-        if (now != available && !(now && store.links().isEmpty())) {
-            store.run(server -> server.setAvailable(now));
-            available = now;
-        }
+        faults.endAll();
     }
 
     private Fault disturb(Concord client, Relay.State state) {
@@ -236,17 +223,7 @@ public final class EmbeddedConcord implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("the client is closed, or does not use the address "
                         + address() + "; get one from connect() or client()"))
                 .relay();
-        relay.setState(state);
-        return once(() -> relay.setState(Relay.State.OPEN));
-    }
-
-    private static Fault once(Runnable end) {
-        var ended = new AtomicBoolean();
-        return () -> {
-            if (!ended.getAndSet(true)) {
-                end.run();
-            }
-        };
+        return faults.disturb(relay, state);
     }
 
     private void revoked(int holders, String otherwise) {
@@ -259,11 +236,11 @@ public final class EmbeddedConcord implements AutoCloseable {
     /** Lets the clients find out now what they would find out with their next renewal. */
     private void tellClients() {
         var checks = store.links().stream()
-                .flatMap(link ->
-                        link
+                .flatMap(
+                        link -> link
                                 .client()
                                 .map(client -> client.checkLeases(
-                                        available && link.relay().isOpen()))
+                                        faults.isAvailable() && link.relay().isOpen()))
                                 .stream())
                 .toArray(CompletableFuture<?>[]::new);
         try {

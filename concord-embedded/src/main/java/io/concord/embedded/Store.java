@@ -97,10 +97,14 @@ final class Store {
     }
 
     /** @throws IllegalStateException if the store is closed */
-    synchronized <T> T call(Function<Server, T> call) {
+    synchronized void requireRunning() {
         if (!running) {
             throw new IllegalStateException("the store " + address.text() + " is closed");
         }
+    }
+
+    synchronized <T> T call(Function<Server, T> call) {
+        requireRunning();
         return server().call(call);
     }
 
@@ -122,7 +126,8 @@ final class Store {
     }
 
     synchronized void restart() {
-        run(server -> dropConnections());
+        requireRunning();
+        dropConnections();
         stop();
         start();
     }

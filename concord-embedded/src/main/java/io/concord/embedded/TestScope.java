@@ -24,6 +24,8 @@ final class TestScope implements AutoCloseable {
     private final List<Concord> ofNextInstance = new ArrayList<>();
     private final IdentityHashMap<Object, List<Concord>> ofInstances = new IdentityHashMap<>();
     private @Nullable EmbeddedConcord store;
+    private @Nullable EmbeddedConcord marked;
+    private @Nullable AutoCloseable mark;
 
     private volatile boolean closed;
 
@@ -85,6 +87,21 @@ final class TestScope implements AutoCloseable {
     synchronized void use(EmbeddedConcord ofContext) {
         owned.remove(ofContext);
         store = ofContext;
+    }
+
+    /** Marks the state with which the next test begins, unless that was done for this store. */
+    synchronized void markOnce(EmbeddedConcord current) {
+        if (mark == null || marked != current) {
+            marked = current;
+            mark = current.mark(isSpring);
+        }
+    }
+
+    /** Returns what brings back the marked state, and forgets it. */
+    synchronized Optional<AutoCloseable> takeMark() {
+        var taken = Optional.ofNullable(mark);
+        mark = null;
+        return taken;
     }
 
     /** Notes a client that the constructor of a test class gets. */

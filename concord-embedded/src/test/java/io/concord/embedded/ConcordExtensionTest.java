@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.concord.client.Concord;
 import io.concord.client.Entry;
 import io.concord.client.Instance;
+import io.concord.client.Ttl;
 import io.concord.jcache.ConcordCachingProvider;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -103,6 +105,39 @@ class ConcordExtensionTest {
         @Test
         void shares_the_store(Concord concord) {
             assertThat(concord.entries().get("fixture")).isPresent();
+            assertThat(concord.entries().get("nested")).isEmpty();
+        }
+    }
+
+    @Nested
+    class WithWritesOfItsOwn {
+        WithWritesOfItsOwn(Concord concord) {
+            concord.entries().increment("constructed", 1);
+        }
+
+        @BeforeAll
+        static void load(Concord concord) {
+            concord.entries().put("nested", "1");
+        }
+
+        @RepeatedTest(2)
+        void has_those_of_its_class_and_of_one_constructor(Concord concord) {
+            assertThat(concord.entries().get("nested")).isPresent();
+            assertThat(concord.entries().get("constructed")).map(Entry::value).contains("1");
+        }
+    }
+
+    @Nested
+    class WithALock {
+        @BeforeAll
+        static void lock(Concord concord) {
+            concord.locks().with(Ttl.of(Duration.ofHours(1))).acquire("startup", Duration.ZERO);
+        }
+
+        @RepeatedTest(2)
+        void does_not_get_it_back_after_its_release(Concord concord, RepetitionInfo repetition) {
+            assertThat(concord.entries().deleteAll("locks/startup/"))
+                    .isEqualTo(repetition.getCurrentRepetition() == 1 ? 1 : 0);
         }
     }
 

@@ -36,7 +36,10 @@ final class HostApplication {
             print("bean", ManagementFactory.getPlatformMBeanServer().queryNames(null, null), beans);
         }
 
-        print("thread", Thread.getAllStackTraces().keySet(), threads);
+        var left = new HashSet<>(Thread.getAllStackTraces().keySet());
+        // The JDK's one thread for the timeouts of all futures never ends.
+        left.removeIf(thread -> thread.getName().equals("CompletableFutureDelayScheduler"));
+        print("thread", left, threads);
         print("property", System.getProperties().entrySet(), properties.entrySet());
         // Throws an error if Tomcat has taken the only place for such a factory.
         URL.setURLStreamHandlerFactory(protocol -> null);
@@ -46,9 +49,9 @@ final class HostApplication {
         var concord = store.client().timeout(Duration.ofMinutes(1)).connect();
         concord.entries().put("greeting", "hello");
         concord.entries().listAsync("").join();
+        store.advance(Duration.ofMinutes(1));
         concord.locks().acquire("nightly", Duration.ZERO);
         concord.locks().tryAcquire("nightly", Duration.ofMillis(20));
-        store.advance(Duration.ofMinutes(1));
         store.restart();
         concord.watch("", change -> {});
         concord.entries().delete("greeting");

@@ -190,6 +190,7 @@ class TimeAndFaultsTest {
     void an_unavailable_store_does_nothing(Concord other) {
         try (var concord = impatient()) {
             var fault = store.makeUnavailable();
+            store.makeUnavailable().close();
 
             assertThatExceptionOfType(UnavailableException.class)
                     .isThrownBy(() -> concord.entries().put("a", "1"));
@@ -232,6 +233,7 @@ class TimeAndFaultsTest {
     void a_client_that_is_cut_off_writes_nothing(Concord other) {
         try (var concord = store.client().timeout(Duration.ofSeconds(1)).connect()) {
             store.cutOff(concord);
+            store.dropAnswers(concord).close();
 
             assertThatExceptionOfType(UnavailableException.class)
                     .isThrownBy(() -> concord.entries().put("a", "1"));

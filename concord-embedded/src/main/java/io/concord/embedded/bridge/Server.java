@@ -31,13 +31,13 @@ public interface Server {
     /** Stores a text in the default namespace. */
     void put(String key, String text);
 
-    /** Remembers the present state for {@link #reset}. */
-    void mark();
+    /** Returns the present state, for {@link #reset}. */
+    Object mark();
 
     /**
-     * Brings back the entries, leases, rules and revocations of the mark.
+     * Brings back the entries, leases, rules and revocations of a mark. Locks that have ended since then stay free.
      *
      * @param keepNamespaces whether newer namespaces are emptied instead of deleted
      */
-    void reset(boolean keepNamespaces);
+    void reset(Object mark, boolean keepNamespaces);
 }

@@ -98,7 +98,7 @@ final class Edits {
         }
     }
 
-    /** Writes the changed and deleted entries again. One with a lease stays deleted, because its client has lost it. */
+    /** Writes the changed and deleted entries again. One with a lease or of a lock stays deleted, because no client holds it. */
     private void restore(KeyspaceView mark, NamespaceSummary space) {
         var namespace = space.namespace();
         if (log.localView().namespace(namespace).isEmpty()) {
@@ -106,7 +106,11 @@ final class Edits {
         }
         var now = log.localView();
         for (var entry : mark.range(namespace, KeyRange.ALL)) {
-            if (!entry.lifetime().hasLease() && !now.get(namespace, entry.key()).equals(Optional.of(entry))) {
+            boolean isLock = namespace.equals(Namespace.DEFAULT)
+                    && LockName.of(entry.key()).isPresent();
+            if (!isLock
+                    && !entry.lifetime().hasLease()
+                    && !now.get(namespace, entry.key()).equals(Optional.of(entry))) {
                 put(new EntryName(namespace, entry.key()), entry.value(), rest(entry.lifetime(), mark), entry.tags());
             }
         }

@@ -35,7 +35,6 @@ public final class EmbeddedServer implements Server {
     private final MemoryDisk memory = new MemoryDisk();
     private final LogFaults faults = new LogFaults();
     private @Nullable Running running;
-    private @Nullable KeyspaceView mark;
 
     private record Running(Node node, Container container) {}
 
@@ -113,14 +112,14 @@ public final class EmbeddedServer implements Server {
     }
 
     @Override
-    public void mark() {
-        mark = running().node().member().log().localView();
+    public Object mark() {
+        return running().node().member().log().localView();
     }
 
     @Override
-    public void reset(boolean keepNamespaces) {
+    public void reset(Object mark, boolean keepNamespaces) {
         faults.clear();
-        edits().reset(Objects.requireNonNull(mark, "no state is marked"), keepNamespaces);
+        edits().reset((KeyspaceView) mark, keepNamespaces);
     }
 
     private Edits edits() {

@@ -37,7 +37,7 @@ public record LockName(Kind kind, String name) {
     }
 
     /** Returns the lock whose queue has this key; empty if there is none. */
-    static Optional<LockName> of(Key key) {
+    public static Optional<LockName> of(Key key) {
         var text = key.text();
         return Arrays.stream(Kind.values())
                 .filter(kind -> text.startsWith(kind.prefix))
