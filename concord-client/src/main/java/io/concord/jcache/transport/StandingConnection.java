@@ -81,7 +81,7 @@ final class StandingConnection {
             Consumer<StandingConnection> whenEnded) {
         this.socket = socket;
         this.opened = opened;
-        this.writer = new FrameWriter(opened.out(), threads.callbacks(), failure -> end(Reasons.of(failure)));
+        this.writer = new FrameWriter(opened.out(), threads.callbacks(), this::broke);
         this.threads = threads;
         this.token = token;
         this.whenEnded = whenEnded;
@@ -96,7 +96,7 @@ final class StandingConnection {
                 receive(frames.read());
             }
         } catch (IOException | RuntimeException e) {
-            end(Reasons.of(e));
+            broke(e);
         } finally {
             end("the thread that reads the connection has failed");
         }
@@ -200,6 +200,11 @@ final class StandingConnection {
             request.answer().complete(maybeSent ? Optional.of(new Answer.NotServed(reason, true)) : Optional.empty());
         }
         underWay.clear();
+    }
+
+    /** After a close, the class loader may be closed, too, and could not load the classes for the message. */
+    private void broke(Throwable failure) {
+        end(socket.isClosed() ? "the connection is closed" : Reasons.of(failure));
     }
 
     private void receive(Frames.Message message) {

@@ -284,11 +284,11 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
                 + (observer.wantsPrevious() ? "&" + QueryParameters.PREVIOUS + "=true" : "") + from;
     }
 
-    private static <T> T await(CompletableFuture<T> stage) throws IOException {
+    private <T> T await(CompletableFuture<T> stage) throws IOException {
         try {
             return stage.join();
         } catch (CompletionException | CancellationException e) {
-            throw new IOException(Reasons.of(e), e);
+            throw new IOException(isClosed() ? "the watch is closed" : Reasons.of(e), e);
         }
     }
 
