@@ -10,6 +10,8 @@ import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCommand;
 import io.concord.cli.remote.RemoteRequest;
 import io.concord.cli.remote.Renewal;
+import io.concord.core.model.CoordinationName;
+import io.concord.core.model.InvalidValueException;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import jakarta.json.Json;
@@ -27,6 +29,15 @@ import picocli.CommandLine.Parameters;
         description = "Registers instances of services, and lists them.",
         subcommands = {ServiceCommand.Register.class, ServiceCommand.ListAll.class})
 public final class ServiceCommand extends CommandGroup {
+    /** Returns the name of a service or an instance as a part of a path. */
+    private static String segment(String name) {
+        try {
+            return RemoteRequest.segment(CoordinationName.encode(name));
+        } catch (InvalidValueException e) {
+            throw new CommandFailure(ExitCodes.REFUSED, String.valueOf(e.getMessage()));
+        }
+    }
+
     /** {@code concord service register}: renews the registration until Ctrl-C, and then removes it. */
     @Command(
             name = "register",
@@ -91,8 +102,7 @@ public final class ServiceCommand extends CommandGroup {
         }
 
         private String path() {
-            return Routes.SERVICES + "/" + RemoteRequest.segment(service) + "/"
-                    + RemoteRequest.segment(id == null ? address + ":" + port : id);
+            return Routes.SERVICES + "/" + segment(service) + "/" + segment(id == null ? address + ":" + port : id);
         }
 
         private Duration register() {
@@ -131,7 +141,7 @@ public final class ServiceCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            var path = service == null ? "" : "/" + RemoteRequest.segment(service);
+            var path = service == null ? "" : "/" + segment(service);
             return show(
                     send(RemoteRequest.get(Routes.SERVICES + path)
                             .with(QueryParameters.HEALTHY, healthy ? true : null)),

@@ -3,6 +3,7 @@ package io.concord.cli.locks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cli.Shell;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -42,5 +43,18 @@ class ServiceCommandTest {
                 .containsExactly(
                         "SERVICE  INSTANCE  ADDRESS  PORT  HEALTHY  METADATA",
                         "shop     a:1       a        1     yes      {\"zone\":\"b\"}");
+    }
+
+    @Test
+    void services_and_instances_have_names_of_any_text() {
+        for (var name : List.of("orders/42", "a+b@example.org", "müller", "my app")) {
+            assertThat(shell.run("service", "register", name, "--id", name, "--address", "a", "--port", "1", "--once"))
+                    .as(shell.err.toString())
+                    .isZero();
+
+            assertThat(shell.run("service", "list", name)).isZero();
+
+            assertThat(shell.rows()).last().asString().startsWith(name + "|" + name + "|a|1|");
+        }
     }
 }
