@@ -28,6 +28,11 @@
       <groupId>io.concord</groupId>
       <artifactId>concord-raft</artifactId>
     </dependency>
+    <!-- Holds the locks of 'concord lock' and 'concord elect'. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-client</artifactId>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

@@ -9,6 +9,7 @@ import io.concord.cli.dev.DevCommand;
 import io.concord.cli.doctor.DoctorCommand;
 import io.concord.cli.leases.LeaseCommand;
 import io.concord.cli.locks.ElectCommand;
+import io.concord.cli.locks.Launcher;
 import io.concord.cli.locks.LockCommand;
 import io.concord.cli.locks.ServiceCommand;
 import io.concord.cli.members.LeaderCommand;
@@ -35,6 +36,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -70,7 +72,7 @@ public final class Concord extends CommandGroup {
     }
 
     static int run(Path home, Terminal terminal, String... arguments) {
-        for (var argument : arguments) {
+        for (var argument : Launcher.decoded(List.of(arguments))) {
             if (argument.indexOf(UNREADABLE) >= 0) {
                 terminal.err()
                         .println("concord: '" + argument + "' contains characters that the locale of this shell cannot"

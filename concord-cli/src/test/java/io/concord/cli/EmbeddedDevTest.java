@@ -6,23 +6,16 @@ import static org.awaitility.Awaitility.await;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Terminal;
 import io.concord.cli.dev.layout.FreePorts;
-import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,22 +31,10 @@ class EmbeddedDevTest {
     private final List<Process> started = new ArrayList<>();
     private Path home;
 
-    /** Installs a jar that only points to the classes, because the build creates the real one after the tests. */
     @BeforeEach
     void install() throws IOException {
         home = temporary.resolve("an installation");
-        var bin = Files.createDirectories(home.resolve("bin"));
-        Files.copy(Path.of("../bin/concord"), bin.resolve("concord"), StandardCopyOption.COPY_ATTRIBUTES);
-        var manifest = new Manifest();
-        var attributes = manifest.getMainAttributes();
-        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        attributes.put(Attributes.Name.MAIN_CLASS, Concord.class.getName());
-        attributes.put(
-                Attributes.Name.CLASS_PATH,
-                Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .map(entry -> Path.of(entry).toUri().toString())
-                        .collect(Collectors.joining(" ")));
-        new JarOutputStream(Files.newOutputStream(bin.resolve("concord.jar")), manifest).close();
+        Installation.in(home);
     }
 
     @AfterEach

@@ -1,6 +1,7 @@
 package io.concord.cli.console;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -40,6 +41,11 @@ public abstract class TerminalCommand implements Callable<Integer> {
 
     protected Terminal terminal() {
         return Objects.requireNonNull(terminal);
+    }
+
+    /** Returns all arguments of the command line, from the name of the first subcommand on. */
+    protected List<String> arguments() {
+        return spec.root().commandLine().getParseResult().originalArgs();
     }
 
     /** Prints a line of the result, or all lines of a {@link Table}. */

@@ -1,8 +1,10 @@
 package io.concord.cli.locks;
 
-import io.concord.cli.remote.RemoteRequest;
-import io.concord.core.protocol.Routes;
-import java.net.http.HttpRequest.BodyPublishers;
+import io.concord.client.Concord;
+import io.concord.client.HeldLock;
+import io.concord.client.Ttl;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,8 +24,7 @@ public final class ElectCommand extends GuardedCommand {
     private String value = "";
 
     @Override
-    RemoteRequest request(String encodedName) {
-        return RemoteRequest.post(Routes.ELECTION.replace("{name}", encodedName))
-                .content("text/plain; charset=utf-8", BodyPublishers.ofString(value));
+    CompletableFuture<HeldLock> acquire(Concord client, Ttl lease, String lockName, Duration maxWait) {
+        return client.elections().with(lease).acquireAsync(lockName, value, maxWait);
     }
 }

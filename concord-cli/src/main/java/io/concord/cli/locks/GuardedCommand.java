@@ -1,21 +1,29 @@
 package io.concord.cli.locks;
 
-import io.concord.cli.console.AtExit;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.DurationText;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.TerminalCommand;
 import io.concord.cli.remote.AccessOptions;
-import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
+import io.concord.cli.remote.JavaClient;
+import io.concord.cli.remote.Pause;
+import io.concord.client.Concord;
+import io.concord.client.ConcordException;
+import io.concord.client.HeldLock;
+import io.concord.client.IndeterminateException;
+import io.concord.client.Lease;
+import io.concord.client.RefusedException;
+import io.concord.client.Ttl;
+import io.concord.client.UnavailableException;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.core.protocol.QueryParameters;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -25,20 +33,28 @@ import picocli.CommandLine.TypeConversionException;
 
 /** A command that runs another one while it holds a lock. */
 @Command(
+        footer = {
+            "",
+            "The lock is held until COMMAND and all processes that it starts have ended.",
+            "SIGTERM, SIGINT and SIGHUP send them SIGTERM. If the lock is lost or concord is",
+            "killed, they get SIGTERM, and SIGKILL before the lock can expire."
+        },
         exitCodeList = {
             "0:COMMAND succeeded; any other code that is not listed here is that of COMMAND",
+            "1:error on this machine, or COMMAND cannot be started",
             "4:refused by the cluster, or not obtained in time",
             "5:unavailable, COMMAND has not run",
             "6:the lock was lost, and COMMAND was ended"
         })
 abstract class GuardedCommand extends TerminalCommand {
-    /** Longest time to wait for one answer. A connection that is lost without notice is given up then. */
-    private static final Duration ANSWER_MAX = Duration.ofMinutes(1);
+    private static final Set<String> PLACE_LOST = Set.of(ErrorCode.LOCK_LOST.code(), ErrorCode.LEASE_NOT_FOUND.code());
+
+    private final Stop stop = new Stop();
 
     @Mixin
     private AccessOptions access = new AccessOptions();
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lock or election.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lock or election: any text.")
     private String name = "";
 
     @Parameters(
@@ -76,68 +92,103 @@ abstract class GuardedCommand extends TerminalCommand {
         }
     }
 
-    /** Returns the request for the lock of this name, without a lease. */
-    abstract RemoteRequest request(String encodedName);
+    /** Asks for the lock of this kind. {@code cancel} withdraws the request. */
+    abstract CompletableFuture<HeldLock> acquire(Concord client, Ttl lease, String lockName, Duration maxWait);
 
     @Override
     public Integer call() {
-        var deadline = Instant.now().plus(wait);
-        while (true) {
-            var exitCode = attempt(deadline);
-            if (exitCode.isPresent()) {
-                return exitCode.get();
-            }
-            terminal().warn("the place in the queue of '" + name + "' was lost; asking again");
+        if (name.indexOf('\uFFFD') >= 0) {
+            throw usage("the name '" + name + "' contains characters that the locale of this shell cannot represent");
         }
+        var starter = Launcher.find(arguments(), command).orElseGet(() -> new Starter.Child(command));
+        return stop.delayedBy(() -> {
+            try (var client = new JavaClient(access, terminal())) {
+                return run(client, starter);
+            } catch (ConcordException e) {
+                throw JavaClient.failure(e);
+            } catch (IllegalArgumentException e) {
+                // The client refuses the names and times that the cluster would refuse.
+                throw new CommandFailure(ExitCodes.REFUSED, String.valueOf(e.getMessage()));
+            }
+        });
     }
 
-    /** Runs the command while it holds the lock, and returns its exit code; empty if the place in the queue was lost before. */
-    private Optional<Integer> attempt(Instant deadline) {
-        var request = request(RemoteRequest.segment(name));
-        var session = new Session(access, ttl, terminal());
-        var work = new Work(session, terminal());
-        Runnable end = () -> {
-            work.close();
-            session.close();
-        };
-        try {
-            var claim = request.with(QueryParameters.LEASE, session.id());
-            return Optional.of(AtExit.during(() -> work.run(command, acquire(claim, deadline)), end));
-        } catch (CommandFailure e) {
-            boolean isPlaceLost = e.is(ErrorCode.LOCK_LOST) || e.is(ErrorCode.LEASE_NOT_FOUND);
-            // When this process is stopped, it gives up its place itself.
-            if (!isPlaceLost || session.isClosed()) {
-                throw e;
+    private int run(JavaClient client, Starter starter) {
+        long beganNanos = System.nanoTime();
+        var patience = access.access().timeout();
+        while (true) {
+            try (var lease = grant(client.concord(), starter, beganNanos, patience)) {
+                var request = acquire(client.concord(), Ttl.of(lease), name, left(beganNanos, wait));
+                var lock = await(request, starter, lease.lost());
+                if (lock.filter(HeldLock::isHeld).isPresent() && !starter.isSuspended()) {
+                    return new Work(lock.get(), ttl, starter, terminal())
+                            .run(stop::isRequested)
+                            .orElseThrow(() -> lost(client));
+                }
+            } catch (RefusedException e) {
+                if (!PLACE_LOST.contains(e.code())) {
+                    throw e;
+                }
             }
-            if (!Instant.now().isBefore(deadline)) {
+            while (starter.isSuspended()) {
+                pause(starter);
+            }
+            if (left(beganNanos, wait).isZero()) {
                 throw new CommandFailure(
                         ExitCodes.REFUSED,
                         "'" + name + "' was not free within " + Durations.text(wait) + "; give a longer --wait");
             }
-            return Optional.empty();
-        } finally {
-            end.run();
+            terminal().warn("the place in the queue of '" + name + "' was lost; asking again");
+            pause(starter);
+            patience = wait;
         }
     }
 
-    /** Waits for the lock, and returns its fence. Every attempt has the same request id, and so the same place in the queue. */
-    private String acquire(RemoteRequest request, Instant deadline) {
+    private static CommandFailure lost(JavaClient client) {
+        return CommandFailure.indeterminate("the lock was lost, and the command was ended before it was done"
+                + client.lastWarning().map(reason -> " (" + reason + ")").orElse(""));
+    }
+
+    /** Returns a new lease. Tries again while the cluster does not answer, until the patience is over. */
+    private Lease grant(Concord client, Starter starter, long beganNanos, Duration patience) {
         while (true) {
-            var rest = Duration.between(Instant.now(), deadline);
-            var left = rest.isNegative() ? Duration.ZERO : rest;
-            var cluster = access.access();
-            var limit = (left.compareTo(ANSWER_MAX) < 0 ? left : ANSWER_MAX).plus(cluster.timeout());
             try {
-                return new RemoteCluster(cluster.within(limit))
-                        .send(request.with(QueryParameters.WAIT, left))
-                        .json()
-                        .getString("fence");
-            } catch (CommandFailure e) {
-                boolean canRetry = e.exitCode() == ExitCodes.UNAVAILABLE || e.exitCode() == ExitCodes.INDETERMINATE;
-                if (left.isZero() || !canRetry) {
+                return await(client.leases().grantAsync(ttl), starter, new CompletableFuture<>())
+                        .orElseThrow();
+            } catch (UnavailableException | IndeterminateException e) {
+                if (left(beganNanos, patience).compareTo(Pause.INTERVAL) < 0) {
                     throw e;
                 }
+                pause(starter);
             }
         }
+    }
+
+    /** Returns the result of a request. Withdraws the request and returns empty if {@code futile} completes first. */
+    private <T> Optional<T> await(CompletableFuture<T> request, Starter starter, CompletableFuture<Void> futile) {
+        try {
+            while (!request.isDone() && !futile.isDone()) {
+                pause(starter);
+            }
+            return request.isDone() ? Optional.of(request.join()) : Optional.empty();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            request.cancel(true);
+        }
+    }
+
+    /** Waits a moment, and fails if the caller does not want the command any more. */
+    private void pause(Starter starter) {
+        var interrupted = CommandFailure.unavailable("interrupted; the command has not run");
+        Pause.until(Work.TICK, interrupted);
+        if (stop.isRequested() || starter.isAbandoned()) {
+            throw interrupted;
+        }
+    }
+
+    private static Duration left(long beganNanos, Duration time) {
+        var left = time.minusNanos(System.nanoTime() - beganNanos);
+        return left.isNegative() ? Duration.ZERO : left;
     }
 }

@@ -1,8 +1,10 @@
 package io.concord.cli.locks;
 
-import io.concord.cli.remote.RemoteRequest;
-import io.concord.core.protocol.QueryParameters;
-import io.concord.core.protocol.Routes;
+import io.concord.client.Concord;
+import io.concord.client.HeldLock;
+import io.concord.client.Ttl;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -33,12 +35,11 @@ public final class LockCommand extends GuardedCommand {
     }
 
     @Override
-    RemoteRequest request(String encodedName) {
+    CompletableFuture<HeldLock> acquire(Concord client, Ttl lease, String lockName, Duration maxWait) {
         if (others.permits != null) {
-            return RemoteRequest.post(Routes.SEMAPHORE.replace("{name}", encodedName))
-                    .with(QueryParameters.PERMITS, others.permits);
+            return client.semaphores().with(lease).acquireAsync(lockName, others.permits, maxWait);
         }
-        var request = RemoteRequest.post(Routes.LOCK.replace("{name}", encodedName));
-        return others.shared ? request.with(QueryParameters.SHARED, true) : request;
+        var locks = client.locks().with(lease);
+        return (others.shared ? locks.shared() : locks).acquireAsync(lockName, maxWait);
     }
 }

@@ -2,106 +2,176 @@ package io.concord.cli.locks;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.Terminal;
-import io.concord.cli.remote.Pause;
+import io.concord.client.HeldLock;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
 
-/** The process that runs while a lock is held. */
-final class Work implements AutoCloseable {
-    /** Least time between the two signals that end the process. */
+/** One run of a command under a lock. It ends the command's processes before another caller can have the lock. */
+final class Work {
+    /** Time between two checks of the lock and the processes. */
+    static final Duration TICK = Duration.ofMillis(50);
+
+    /** Time between SIGTERM and SIGKILL if another caller may have the lock already. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
-    private final Session session;
-    private final Terminal terminal;
-    private boolean isClosed;
-    private @Nullable Process process;
+    /** A process without the mark must be found before its parent ends, so such commands are searched more often. */
+    private static final int TICKS_PER_SEARCH_UNMARKED = 4;
 
-    Work(Session session, Terminal terminal) {
-        this.session = session;
+    private static final int TICKS_PER_SEARCH = 20;
+
+    private final HeldLock lock;
+    private final Starter starter;
+    private final Terminal terminal;
+    private final ProcessTree tree = new ProcessTree();
+    private final long thirdNanos;
+
+    /** SIGKILL comes this much before the lock can expire. */
+    private final long marginNanos;
+
+    private long killNanos;
+    private long awakeNanos = System.nanoTime();
+    private boolean hasLastDeadline;
+    private boolean isTerminated;
+    private boolean isLost;
+
+    Work(HeldLock lock, Duration ttl, Starter starter, Terminal terminal) {
+        this.lock = lock;
+        this.starter = starter;
         this.terminal = terminal;
+        this.thirdNanos = ttl.dividedBy(3).toNanos();
+        this.marginNanos = Math.min(ttl.dividedBy(10).toNanos(), GRACE.toNanos());
+        this.killNanos = certainDeadline();
     }
 
     /**
-     * Runs a command, and returns its exit code.
+     * Runs the command, and returns its exit code when all its processes have ended; empty if the lock was lost.
      *
-     * @param fence of the lock, which the command finds in its environment
-     * @throws CommandFailure if the lock was lost; the process has then been ended
+     * @param isStopping returns true when the caller wants the command to end
+     * @throws CommandFailure if the command cannot be started
      */
-    int run(List<String> command, String fence) {
-        session.hasLock();
-        var running = start(command, fence);
-        try {
-            while (!running.waitFor(Pause.INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                if (session.isInDanger()) {
-                    terminal.warn("the lock may be lost soon, or is lost; ending the command");
-                    end(running);
-                    throw CommandFailure.indeterminate(
-                            "the lock was lost, and the command was ended before it was done");
-                }
-            }
-            return running.exitValue();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw CommandFailure.indeterminate("interrupted while the command was running");
+    OptionalInt run(BooleanSupplier isStopping) {
+        try (var watchdog = new Watchdog(tree.mark())) {
+            var first = start(watchdog);
+            supervise(first, watchdog, isStopping);
         }
+        return isLost ? OptionalInt.empty() : OptionalInt.of(starter.exitCode());
     }
 
-    private synchronized Process start(List<String> command, String fence) {
-        if (isClosed) {
-            throw CommandFailure.unavailable("interrupted; the command has not run");
-        }
-        var builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().put("CONCORD_FENCE", fence);
+    private ProcessHandle start(Watchdog watchdog) {
         try {
-            process = builder.start();
-            return process;
+            var first = starter.start(lock.fence());
+            tree.add(first);
+            watchdog.arm(killNanos, tree.unmarked());
+            starter.proceed(lock.fence(), tree.mark());
+            return first;
         } catch (IOException e) {
+            tree.kill();
             throw CommandFailure.local("the command cannot be started: " + e.getMessage(), e);
         }
     }
 
-    /** Asks the process to end, and kills it when another could get the lock. */
-    private void end(Process running) {
-        var all = withDescendants(running.toHandle()).toList();
-        var left = session.certain();
-        var limit = left.compareTo(GRACE) < 0 ? GRACE : left;
-        asked(all)
-                .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        all.stream().flatMap(Work::withDescendants).toList().forEach(ProcessHandle::destroyForcibly);
-        ended(all).join();
-    }
-
-    /** Asks the process to end, if it is running, and waits until it and all that it has started have ended. */
-    @Override
-    public synchronized void close() {
-        isClosed = true;
-        if (process != null) {
-            asked(withDescendants(process.toHandle()).toList()).join();
+    private void supervise(ProcessHandle first, Watchdog watchdog, BooleanSupplier isStopping) {
+        boolean isInterrupted = false;
+        int ticksWithoutFirst = 0;
+        for (long tick = 1; ; tick++) {
+            boolean hasEnded = tree.hasEnded();
+            checkLock();
+            if (hasEnded) {
+                break;
+            }
+            checkCaller();
+            if (isInterrupted || isStopping.getAsBoolean() || hasLastDeadline) {
+                end();
+            } else if (!Proc.isRunning(first) && ++ticksWithoutFirst == TICKS_PER_SEARCH) {
+                terminal.warn(
+                        "the command has ended; keeping the lock for the processes that it has started: " + tree.ids());
+            }
+            if (tick % (tree.unmarked().isEmpty() ? TICKS_PER_SEARCH : TICKS_PER_SEARCH_UNMARKED) == 0) {
+                tree.search();
+            }
+            rearm(watchdog);
+            isInterrupted |= isInterruptedDuringTick();
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    /**
-     * Returns a process and those that it has started. A shell does not pass signals on, and when it has ended, its children are
-     * not found any more.
-     */
-    private static Stream<ProcessHandle> withDescendants(ProcessHandle process) {
-        return Stream.concat(process.descendants(), Stream.of(process));
+    /** Moves the deadline with each renewal, until the lock is lost. */
+    private void checkLock() {
+        if (isLost) {
+            return;
+        }
+        long deadline = certainDeadline();
+        long leftNanos = killNanos - System.nanoTime();
+        if (leftNanos <= 0 && hasLastDeadline) {
+            return;
+        }
+        if (leftNanos <= 0 || !lock.isHeld() || lock.lost().isDone()) {
+            // Missing renewals leave a third of the time to live. With more left, the cluster has taken the lock away.
+            lose("the lock may be lost soon, or is lost", leftNanos > thirdNanos ? GRACE.toNanos() : leftNanos);
+        } else if (!hasLastDeadline) {
+            killNanos = deadline;
+        }
     }
 
-    /** Asks processes to end. Completes when all have ended. */
-    private static CompletableFuture<Void> asked(List<ProcessHandle> processes) {
-        processes.forEach(ProcessHandle::destroy);
-        return ended(processes);
+    /** The lock of a launcher that is killed or stays suspended ends as if the launcher had renewed it. */
+    private void checkCaller() {
+        if (!starter.isSuspended()) {
+            awakeNanos = System.nanoTime();
+        }
+        if (starter.isKilled()) {
+            killWithin(thirdNanos);
+        } else if (!isLost && System.nanoTime() - awakeNanos > 2 * thirdNanos) {
+            lose("this process was suspended for two thirds of the time to live", thirdNanos - marginNanos);
+        }
     }
 
-    private static CompletableFuture<Void> ended(List<ProcessHandle> processes) {
-        return CompletableFuture.allOf(
-                processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
+    private void lose(String reason, long graceNanos) {
+        isLost = true;
+        killWithin(graceNanos);
+        terminal.warn(reason + "; ending the command");
+    }
+
+    private void killWithin(long nanos) {
+        long now = System.nanoTime();
+        killNanos = now + Math.min(killNanos - now, nanos);
+        hasLastDeadline = true;
+    }
+
+    /** Sends SIGTERM once. Without a last deadline, the command can take any time to end, and keeps the lock. */
+    private void end() {
+        if (hasLastDeadline && System.nanoTime() - killNanos >= 0) {
+            tree.kill();
+        } else if (!isTerminated) {
+            isTerminated = true;
+            tree.terminate();
+        }
+    }
+
+    private void rearm(Watchdog watchdog) {
+        try {
+            if (killNanos - System.nanoTime() > 0) {
+                watchdog.arm(killNanos, tree.unmarked());
+            }
+        } catch (IOException e) {
+            // The last watchdog stays, with its earlier deadline. The next tick tries again.
+        }
+    }
+
+    private long certainDeadline() {
+        return System.nanoTime() + lock.remaining().toNanos() - marginNanos;
+    }
+
+    private static boolean isInterruptedDuringTick() {
+        try {
+            TimeUnit.MILLISECONDS.sleep(TICK.toMillis());
+            return false;
+        } catch (InterruptedException e) {
+            return true;
+        }
     }
 }

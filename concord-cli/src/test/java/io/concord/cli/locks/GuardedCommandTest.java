@@ -1,9 +1,14 @@
 package io.concord.cli.locks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cli.Concord;
 import io.concord.cli.Shell;
+import io.concord.cli.console.Terminal;
+import io.concord.cli.dev.keys.TestCertificates;
+import io.concord.cli.remote.FakeEndpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,12 +37,12 @@ class GuardedCommandTest {
         return shell.run("lock", "nightly", "--wait", "0s", "--", "sh", "-c", script);
     }
 
-    /** Runs a script under the lock, and causes the loss before the first renewal after the script has created {@code $0}. */
+    /** Runs a script under the lock, and causes the loss before the next request after the script has created {@code $0}. */
     private int losing(Runnable loss, String script) {
         var started = directory.resolve("started");
         var lost = new AtomicBoolean();
         shell.tap().before(request -> {
-            if (request.line().endsWith("/keep-alive") && Files.exists(started) && !lost.getAndSet(true)) {
+            if (Files.exists(started) && !lost.getAndSet(true)) {
                 loss.run();
             }
         });
@@ -48,15 +53,16 @@ class GuardedCommandTest {
         shell.store().advance(Duration.ofMinutes(1));
     }
 
-    /** Returns the ids of the leases that the commands were granted. */
-    private List<String> leases() {
-        return shell.tap().requests("POST /v1/leases?").stream()
-                .map(request -> request.answerJson().getJsonNumber("id").toString())
+    /** Returns the id of the lease with which the command has last asked for a lock. */
+    private String lease() {
+        var leases = shell.tap().lines().stream()
+                .filter(line -> line.contains("lease="))
                 .toList();
+        return leases.get(leases.size() - 1).replaceFirst(".*lease=(\\d+).*", "$1");
     }
 
-    private String lease() {
-        return leases().get(leases().size() - 1);
+    private void assertLeaseIsRevoked() {
+        assertThat(shell.http("GET", "/v1/leases/" + lease(), "").statusCode()).isEqualTo(404);
     }
 
     private List<String> requestIds(String beginning) {
@@ -73,11 +79,7 @@ class GuardedCommandTest {
     void the_exit_code_is_that_of_the_command_and_the_lease_is_revoked_afterwards() {
         assertThat(lock("exit 9")).isEqualTo(9);
 
-        assertThat(shell.tap().lines())
-                .containsExactly(
-                        "POST /v1/leases?ttl=PT30S",
-                        "POST /v1/locks/nightly?lease=" + lease() + "&wait=PT0S",
-                        "DELETE /v1/leases/" + lease());
+        assertLeaseIsRevoked();
         assertThat(shell.err.toString()).isEmpty();
         assertThat(lock("exit 0")).as("the lock is free again").isZero();
     }
@@ -103,8 +105,8 @@ class GuardedCommandTest {
         assertThat(lock("touch " + directory.resolve("ran"))).isEqualTo(4);
 
         assertThat(directory).isEmptyDirectory();
-        assertThat(shell.err.toString()).contains("'bob' holds the lock 'nightly'", "(lock-held, 409)");
-        assertThat(shell.tap().last().line()).isEqualTo("DELETE /v1/leases/" + lease());
+        assertThat(shell.err.toString()).contains("'bob' holds the lock 'nightly'", "lock-held");
+        assertLeaseIsRevoked();
     }
 
     @Test
@@ -139,23 +141,17 @@ class GuardedCommandTest {
     @Test
     void a_caller_that_has_lost_its_place_in_the_queue_joins_it_again() {
         bobTakes("/v1/elections/nightly");
-        // The first lease ends in the queue, the second one before it gets there.
-        shell.tap().before(request -> {
-            if (request.line().startsWith("POST /v1/elections") && leases().size() == 2) {
-                shell.http("DELETE", "/v1/leases/" + lease(), "");
-                shell.store().revokeLeadership("nightly");
-            }
-        });
-
-        var code = CompletableFuture.supplyAsync(() -> shell.run("elect", "nightly", "--", "sh", "-c", "exit 9"));
+        var code = CompletableFuture.supplyAsync(
+                () -> shell.run("elect", "nightly", "--ttl", "6s", "--", "sh", "-c", "exit 9"));
         await().ignoreExceptions()
                 .until(() -> shell.read("/v1/leases/" + lease()).contains("nightly"));
+
         shell.http("DELETE", "/v1/leases/" + lease(), "");
+        shell.store().revokeLeadership("nightly");
 
         assertThat(code).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(9);
-        assertThat(requestIds("POST /v1/elections")).hasSize(3).doesNotHaveDuplicates();
-        assertThat(shell.tap().requests("DELETE /v1/leases/")).hasSize(3);
-        assertThat(shell.err.toString()).contains("the place in the queue of 'nightly' was lost; asking again");
+        assertThat(shell.err.toString().lines())
+                .containsExactly("concord: the place in the queue of 'nightly' was lost; asking again");
     }
 
     @Test
@@ -164,7 +160,7 @@ class GuardedCommandTest {
 
         assertThat(code).isEqualTo(6);
         assertThat(shell.err.toString())
-                .contains("lease " + lease(), "(lease-not-found, 404)")
+                .contains("the cluster has ended it")
                 .contains("the lock was lost, and the command was ended before it was done");
     }
 
@@ -173,7 +169,7 @@ class GuardedCommandTest {
         int code = losing(() -> shell.store().revokeLock("nightly"), "touch $0; exec sleep 300");
 
         assertThat(code).isEqualTo(6);
-        assertThat(shell.err.toString()).contains("another caller has released the lock");
+        assertThat(shell.err.toString()).contains("the cluster has ended it");
     }
 
     /** Without renewals, the command would be ended after two thirds of the time to live. */
@@ -200,7 +196,8 @@ class GuardedCommandTest {
                 this::expire, "sh -c 'trap \"\" TERM; echo $$ > " + child + "; while :; do sleep 0.1; done'; echo");
 
         assertThat(code).isEqualTo(6);
-        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(child).strip())))
+        assertThat(ProcessHandle.of(Long.parseLong(Files.readString(child).strip()))
+                        .filter(Proc::isRunning))
                 .isEmpty();
     }
 
@@ -208,7 +205,7 @@ class GuardedCommandTest {
     void a_command_that_cannot_be_started_is_an_error_on_this_machine() {
         assertThat(shell.concord("lock nightly -- /no/such/command")).isEqualTo(1);
 
-        assertThat(shell.tap().last().line()).isEqualTo("DELETE /v1/leases/" + lease());
+        assertLeaseIsRevoked();
     }
 
     @Test
@@ -218,11 +215,103 @@ class GuardedCommandTest {
         assertThat(shell.concord("elect a --wait 0s --value me -- true")).isZero();
 
         assertThat(shell.tap().lines())
-                .contains(
-                        "POST /v1/locks/a?shared=true&lease=" + leases().get(0) + "&wait=PT0S",
-                        "POST /v1/semaphores/a?permits=3&lease=" + leases().get(1) + "&wait=PT0S",
-                        "POST /v1/elections/a?lease=" + leases().get(2) + "&wait=PT0S");
+                .anyMatch(line -> line.startsWith("POST /v1/locks/a?shared=true"))
+                .anyMatch(line -> line.startsWith("POST /v1/semaphores/a?permits=3"));
+        assertThat(shell.tap().requests("POST /v1/elections/a?").get(0).body()).isEqualTo("me");
         assertThat(shell.concord("lock a --shared --permits 3 -- true")).isEqualTo(2);
         assertThat(shell.concord("lock a")).isEqualTo(2);
+    }
+
+    @Test
+    void a_command_that_is_cut_off_ends_before_a_rival_has_the_lock() throws IOException {
+        var pid = directory.resolve("pid");
+        var script = "trap '' TERM; echo $$ > $0.new; mv $0.new $0; while :; do sleep 0.1; done";
+        shell.tap().before(request -> {
+            if (Files.exists(pid)) {
+                request.fail(504, SLOW);
+            }
+        });
+        var code = CompletableFuture.supplyAsync(() -> shell.run(
+                "lock", "nightly", "--ttl", "4s", "--timeout", "2s", "--", "sh", "-c", script, pid.toString()));
+        await().until(() -> Files.exists(pid));
+        var job =
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
+
+        shell.store().connect().locks().acquire("nightly", Duration.ofMinutes(1));
+
+        assertThat(Proc.isRunning(job)).isFalse();
+        assertThat(code).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(6);
+    }
+
+    @Test
+    void a_name_of_any_text_is_the_same_lock_as_in_java() {
+        var java = shell.store().connect();
+        for (var name : List.of("orders/42", "a+b@example.org", "müller", "my app")) {
+            var held = java.locks().acquire(name, Duration.ZERO);
+            assertThat(shell.run("lock", name, "--wait", "0s", "--", "true"))
+                    .as(name)
+                    .isEqualTo(4);
+
+            held.close();
+
+            assertThat(shell.run("lock", name, "--wait", "0s", "--", "true"))
+                    .as(name)
+                    .isZero();
+            assertThat(shell.run("elect", name, "--wait", "0s", "--", "true"))
+                    .as(name)
+                    .isZero();
+        }
+        assertThat(shell.run("lock", "two\nlines", "--", "true")).isEqualTo(4);
+    }
+
+    @Test
+    void a_cluster_that_does_not_answer_is_unavailable() {
+        assertThat(shell.concord("lock nightly --timeout 300ms -- true", FakeEndpoints.nobody()))
+                .isEqualTo(5);
+    }
+
+    @Test
+    void a_token_that_may_not_write_is_refused() {
+        shell.logIn("carol", "concord-reader");
+
+        assertThat(lock("exit 0")).isEqualTo(4);
+    }
+
+    @Test
+    void the_certificates_of_the_ca_file_are_trusted_whatever_its_name_is() throws Exception {
+        var authority = new TestCertificates("authority");
+        var file = Files.writeString(directory.resolve("ca.p12"), authority.authority());
+        var forbidden = "{\"code\":\"forbidden\",\"effect\":\"refused\",\"detail\":\"not for you\"}";
+        var node = shell.endpoints.open(
+                authority.client("CN=n1"), exchange -> FakeEndpoints.answer(exchange, 403, forbidden));
+
+        assertThat(shell.concord("lock nightly --ca-file " + file + " -- true", node))
+                .as(shell.err.toString())
+                .isEqualTo(4);
+        assertThat(shell.concord("lock nightly --ca-file " + file + ".missing -- true", node))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void a_token_file_is_read_again_when_its_token_is_rejected() throws IOException {
+        var file = Files.writeString(directory.resolve("token"), "expired");
+        var token = shell.token("alice", "concord-writer");
+        shell.tap()
+                .before(request ->
+                        assertThatCode(() -> Files.writeString(file, token)).doesNotThrowAnyException());
+        var endpoint = shell.tap().endpoint().toString();
+
+        int code = Concord.run(
+                Terminal.plain(shell.out, shell.err),
+                "lock",
+                "nightly",
+                "--endpoint",
+                endpoint,
+                "--token-file",
+                file.toString(),
+                "--",
+                "true");
+
+        assertThat(code).as(shell.err.toString()).isZero();
     }
 }
