@@ -16,12 +16,10 @@ import io.concord.client.RefusedException;
 import io.concord.client.Ttl;
 import io.concord.client.UnavailableException;
 import io.concord.core.protocol.Durations;
-import io.concord.core.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
@@ -47,7 +45,10 @@ import picocli.CommandLine.TypeConversionException;
             "6:the lock was lost, and COMMAND was ended"
         })
 abstract class GuardedCommand extends TerminalCommand {
-    private static final Set<String> PLACE_LOST = Set.of(ErrorCode.LOCK_LOST.code(), ErrorCode.LEASE_NOT_FOUND.code());
+    /** A lease that is lost within this time was too short for the answers. That can happen once while the JVM starts. */
+    private static final Duration SHORT_LEASE = Duration.ofSeconds(1);
+
+    private static final int SHORT_LEASES_MAX = 3;
 
     private final Stop stop = new Stop();
 
@@ -116,32 +117,55 @@ abstract class GuardedCommand extends TerminalCommand {
     private int run(JavaClient client, Starter starter) {
         long beganNanos = System.nanoTime();
         var patience = access.access().timeout();
+        int shortLeases = 0;
         while (true) {
             try (var lease = grant(client.concord(), starter, beganNanos, patience)) {
-                var request = acquire(client.concord(), Ttl.of(lease), name, left(beganNanos, wait));
-                var lock = await(request, starter, lease.lost());
-                if (lock.filter(HeldLock::isHeld).isPresent() && !starter.isSuspended()) {
+                long grantedNanos = System.nanoTime();
+                var lock = lock(client.concord(), lease, starter, left(beganNanos, wait));
+                if (lock.isPresent()) {
                     return new Work(lock.get(), ttl, starter, terminal())
                             .run(stop::isRequested)
                             .orElseThrow(() -> lost(client));
                 }
-            } catch (RefusedException e) {
-                if (!PLACE_LOST.contains(e.code())) {
-                    throw e;
-                }
+                boolean isShort =
+                        !lease.isAlive() && !left(grantedNanos, SHORT_LEASE).isZero();
+                shortLeases = isShort ? shortLeases + 1 : 0;
             }
-            while (starter.isSuspended()) {
-                pause(starter);
+            if (shortLeases == SHORT_LEASES_MAX) {
+                throw CommandFailure.unavailable("the time to live of " + Durations.text(ttl)
+                        + " ends before the cluster has answered; give a longer --ttl");
             }
-            if (left(beganNanos, wait).isZero()) {
-                throw new CommandFailure(
-                        ExitCodes.REFUSED,
-                        "'" + name + "' was not free within " + Durations.text(wait) + "; give a longer --wait");
+            if (shortLeases == 0) {
+                prepareToAskAgain(starter, beganNanos);
+                patience = wait;
             }
-            terminal().warn("the place in the queue of '" + name + "' was lost; asking again");
-            pause(starter);
-            patience = wait;
         }
+    }
+
+    /** Waits for the lock; empty if the place in the queue is lost, or the caller is suspended and cannot use the lock. */
+    private Optional<HeldLock> lock(Concord client, Lease lease, Starter starter, Duration left) {
+        try {
+            return await(acquire(client, Ttl.of(lease), name, left), starter, lease.lost())
+                    .filter(lock -> lock.isHeld() && !starter.isSuspended());
+        } catch (RefusedException e) {
+            if (lease.isAlive()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void prepareToAskAgain(Starter starter, long beganNanos) {
+        while (starter.isSuspended()) {
+            pause(starter);
+        }
+        if (left(beganNanos, wait).isZero()) {
+            throw new CommandFailure(
+                    ExitCodes.REFUSED,
+                    "'" + name + "' was not free within " + Durations.text(wait) + "; give a longer --wait");
+        }
+        terminal().warn("the place in the queue of '" + name + "' was lost; asking again");
+        pause(starter);
     }
 
     private static CommandFailure lost(JavaClient client) {

@@ -145,13 +145,13 @@ class GuardedCommandTest {
                 () -> shell.run("elect", "nightly", "--ttl", "6s", "--", "sh", "-c", "exit 9"));
         await().ignoreExceptions()
                 .until(() -> shell.read("/v1/leases/" + lease()).contains("nightly"));
+        var first = lease();
 
-        shell.http("DELETE", "/v1/leases/" + lease(), "");
+        shell.http("DELETE", "/v1/leases/" + first, "");
         shell.store().revokeLeadership("nightly");
 
         assertThat(code).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(9);
-        assertThat(shell.err.toString().lines())
-                .containsExactly("concord: the place in the queue of 'nightly' was lost; asking again");
+        assertThat(lease()).isNotEqualTo(first);
     }
 
     @Test
@@ -268,6 +268,13 @@ class GuardedCommandTest {
     void a_cluster_that_does_not_answer_is_unavailable() {
         assertThat(shell.concord("lock nightly --timeout 300ms -- true", FakeEndpoints.nobody()))
                 .isEqualTo(5);
+    }
+
+    @Test
+    void a_time_to_live_that_is_shorter_than_an_answer_is_not_tried_for_ever() {
+        assertThat(shell.concord("lock nightly --ttl 1ms -- true")).isEqualTo(5);
+
+        assertThat(shell.err.toString()).contains("give a longer --ttl");
     }
 
     @Test

@@ -220,6 +220,7 @@ class LockProcessesTest {
 
         assertThat(exitCode(concord)).isZero();
         assertThat(directory.resolve("ran")).exists();
+        assertThat(printed()).contains("was lost; asking again");
     }
 
     @Test
