@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.concord</groupId>
+      <artifactId>concord-embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.concord</groupId>
       <artifactId>concord-core</artifactId>
     </dependency>
     <dependency>
@@ -40,7 +44,7 @@
 
   <profiles>
     <profile>
-      <!-- Adds PeerLockBenchmark. Its libraries are large, so the build does without them. -->
+      <!-- Adds PeerLockBenchmark and EmbeddedStartBenchmark. Their libraries are large, so the build does without them. -->
       <id>peers</id>
       <properties>
         <benchmark.name>PeerLockBenchmark</benchmark.name>
@@ -68,6 +72,16 @@
           <groupId>org.apache.curator</groupId>
           <artifactId>curator-recipes</artifactId>
           <version>5.9.0</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.curator</groupId>
+          <artifactId>curator-test</artifactId>
+          <version>5.9.0</version>
+        </dependency>
+        <dependency>
+          <groupId>com.hazelcast</groupId>
+          <artifactId>hazelcast</artifactId>
+          <version>5.7.0</version>
         </dependency>
       </dependencies>
       <build>
