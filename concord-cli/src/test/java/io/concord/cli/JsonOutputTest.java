@@ -37,7 +37,7 @@ class JsonOutputTest {
             "backup restore",
             "backup salvage");
 
-    /** What a node answers to changes of the membership, which need other members. */
+    /** The answers of a node to changes of the membership, which need other members. */
     private static final String STATUS = """
             {"node":"n1","cluster":"c","status":"ok","leader":"n1",\
             "members":[{"id":"n1","address":"a:1","voter":true,"reachable":true,"lagEntries":0}]}""";

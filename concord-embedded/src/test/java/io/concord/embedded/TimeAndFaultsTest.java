@@ -26,7 +26,7 @@ import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.CreatedExpiryPolicy;
 import org.junit.jupiter.api.Test;
 
-/** What a test can do to its store. No test here waits for a time to live. */
+/** The clock and the faults of a store. No test here waits for a time to live. */
 @ConcordTest
 class TimeAndFaultsTest {
     private static final Duration HOUR = Duration.ofHours(1);
