@@ -72,9 +72,11 @@ class LockProcessesTest {
     @ParameterizedTest
     @ValueSource(strings = {"/bin/sh", "bash --posix"})
     void the_command_has_the_surroundings_of_its_caller(String launcherShell) throws Exception {
+        // The shell reads its signals itself, because it blocks all of them while it starts a program.
         write("show", """
+                while read -r line; do case $line in SigIgn*|SigBlk*) echo "$line";; esac; done < /proc/$$/status
                 tr '\\0' '\\n' < /proc/$$/environ | grep -av ^CONCORD_FENCE= | sort
-                grep -E 'Sig(Ign|Blk)' /proc/$$/status; ulimit -c; umask
+                ulimit -c; umask
                 printf '[%s]' "$@"; cat - /dev/fd/3 /dev/fd/12; echo written >&9; ls /proc/$$/fd
                 exit 9
                 """);
