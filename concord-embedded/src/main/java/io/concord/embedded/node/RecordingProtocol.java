@@ -35,6 +35,10 @@ final class RecordingProtocol extends Http11NioProtocol {
             }
         });
         setMaxHttpHeaderSize(HEAD_BYTES_MAX);
+        // Tomcat ends a request when its caller leaves, perhaps while another thread still answers it. If it reused
+        // the objects of that request, the answer could reach another caller.
+        setProcessorCache(0);
+        getEndpoint().getSocketProperties().setBufferPool(0);
     }
 
     /** Returns the head of a request, one character for each byte. Call it once, before the body is read. */

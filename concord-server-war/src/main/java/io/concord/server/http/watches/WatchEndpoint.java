@@ -5,6 +5,7 @@ import io.concord.core.protocol.Headers;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.Wire;
 import io.concord.server.http.batch.ServletCalls;
+import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.RequestFailure;
@@ -95,6 +96,9 @@ public class WatchEndpoint extends HttpFilter {
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
                         call.succeeded(HttpServletResponse.SC_OK);
+                    } else if (FailureMapper.unwrapped(failure) instanceof CallerLeft) {
+                        call.succeeded(HttpServletResponse.SC_OK);
+                        ServletCalls.complete(async);
                     } else {
                         call.refuse(failure);
                         ServletCalls.complete(async);
@@ -115,7 +119,16 @@ public class WatchEndpoint extends HttpFilter {
             response.flushBuffer();
             return form.sink(response.getOutputStream(), withPrevious, () -> ServletCalls.complete(async));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new CallerLeft(e);
+        }
+    }
+
+    /** The caller has closed its watch before the stream began. That is no defect, and needs no answer. */
+    private static final class CallerLeft extends UncheckedIOException {
+        private static final long serialVersionUID = 1;
+
+        CallerLeft(IOException cause) {
+            super(cause);
         }
     }
 }
