@@ -4,11 +4,13 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.core.format.SavedText;
 import io.concord.core.protocol.client.BearerToken;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param values by the names in this source
  */
 record SettingSource(UnaryOperator<String> naming, Map<String, ? extends @Nullable Object> values) {
+    /** Tokens from pipes such as {@code /dev/stdin}, which can be read only once. */
+    private static final Map<Path, String> PIPED = new ConcurrentHashMap<>();
+
     static SettingSource options(Map<String, ? extends @Nullable Object> given) {
         return new SettingSource(key -> "--" + key, given);
     }
@@ -57,7 +62,8 @@ record SettingSource(UnaryOperator<String> naming, Map<String, ? extends @Nullab
                     "give " + naming.apply("token") + " or " + naming.apply("token-file") + ", not both");
         }
         return file.isPresent()
-                ? file.map(SettingSource::read)
+                ? file.map(path ->
+                        Files.isRegularFile(path) ? read(path) : PIPED.computeIfAbsent(path, SettingSource::read))
                 : text("token").map(token -> checked(token, naming.apply("token")));
     }
 

@@ -96,6 +96,17 @@ class LockProcessesTest {
         assertThat(isFree()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/dev/stdin", "<(echo $CONCORD_TOKEN)"})
+    void the_token_can_come_from_a_pipe(String file) throws Exception {
+        write("caller", """
+                echo "$CONCORD_TOKEN" | env -u CONCORD_TOKEN "$BIN/concord" lock $NAME --token-file %s -- sh -c 'exit 9'
+                """.formatted(file));
+
+        assertThat(exitCode(start("bash caller"))).isEqualTo(9);
+        assertThat(isFree()).isTrue();
+    }
+
     @Test
     void a_command_that_cannot_start_is_an_error_on_this_machine() throws Exception {
         assertThat(exitCode(start("concord lock $NAME -- no-such-program"))).isEqualTo(1);
