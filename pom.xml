@@ -24,6 +24,7 @@
     <module>concord-spring-boot-starter</module>
     <module>concord-spring-session</module>
     <module>concord-spring-cloud</module>
+    <module>concord-spring-integration-6</module>
     <module>concord-spring-integration</module>
     <module>concord-shedlock</module>
     <module>spring-sample</module>
@@ -65,6 +66,13 @@
     <kotlin.version>2.3.21</kotlin.version>
     <guava.version>33.7.2-jre</guava.version>
     <spring-boot.version>4.1.2</spring-boot.version>
+    <!-- The oldest line that the modules support. Their tests run on it a second time. -->
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <spring-framework-6.version>6.2.19</spring-framework-6.version>
+    <spring-cloud-commons-4.version>4.3.3</spring-cloud-commons-4.version>
+    <spring-integration-6.version>6.5.10</spring-integration-6.version>
+    <spring-data-3.version>3.5.13</spring-data-3.version>
+    <reactor-3-7.version>3.7.19</reactor-3-7.version>
     <openfeature.version>1.22.0</openfeature.version>
     <spring-session.version>4.1.2</spring-session.version>
     <!-- The release train for this version of Spring Boot has it. -->
@@ -103,6 +111,7 @@
     <!-- Which part of the tests runs, by tags. CONTRIBUTING.md explains the parts. -->
     <tests.included/>
     <tests.excluded>long</tests.excluded>
+    <tests.excluded.boot-3>long | boot-4</tests.excluded.boot-3>
     <tck.skip>true</tck.skip>
     <slice.minutes>0</slice.minutes>
     <!-- Integration tests on two threads. Only in the default part, whose tests start few servers. -->
@@ -571,6 +580,31 @@
               <access.triples>${access.triples}</access.triples>
             </systemPropertyVariables>
           </configuration>
+          <executions>
+            <!-- Runs the tests of a module for Spring again, with the libraries of Spring Boot 3. The module sets the phase and adds them. -->
+            <execution>
+              <id>spring-boot-3</id>
+              <phase>none</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <reportNameSuffix>spring-boot-3</reportNameSuffix>
+                <excludedGroups>${tests.excluded.boot-3}</excludedGroups>
+                <classpathDependencyExcludes>
+                  <exclude>org.springframework*</exclude>
+                  <exclude>org.apache.tomcat*</exclude>
+                  <exclude>io.micrometer</exclude>
+                  <exclude>io.projectreactor*</exclude>
+                  <exclude>io.netty</exclude>
+                  <exclude>tools.jackson*</exclude>
+                  <exclude>com.fasterxml.jackson*</exclude>
+                  <exclude>jakarta.servlet</exclude>
+                  <exclude>commons-logging</exclude>
+                </classpathDependencyExcludes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
@@ -647,6 +681,7 @@
       <properties>
         <tests.included>long | random</tests.included>
         <tests.excluded/>
+        <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
         <tck.skip>false</tck.skip>
         <tests.parallel>false</tests.parallel>
         <jacoco.skip>true</jacoco.skip>
@@ -671,6 +706,7 @@
       <properties>
         <tests.included>long | random</tests.included>
         <tests.excluded/>
+        <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
         <tck.skip>false</tck.skip>
         <tests.parallel>false</tests.parallel>
         <jacoco.skip>true</jacoco.skip>
@@ -687,6 +723,7 @@
       <id>soak</id>
       <properties>
         <tests.excluded/>
+        <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
         <tests.parallel>false</tests.parallel>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
         <raft.simulation.schedules>1000000</raft.simulation.schedules>

@@ -82,6 +82,39 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>spring-boot-3</id>
+            <phase>test</phase>
+            <configuration>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-context-support</artifactId>
+                  <version>${spring-framework-6.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-tx</artifactId>
+                  <version>${spring-framework-6.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.data</groupId>
+                  <artifactId>spring-data-commons</artifactId>
+                  <version>${spring-data-3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>io.projectreactor</groupId>
+                  <artifactId>reactor-core</artifactId>
+                  <version>${reactor-3-7.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>

@@ -22,6 +22,12 @@
       <artifactId>spring-integration-core</artifactId>
       <version>${spring-integration.version}</version>
     </dependency>
+    <!-- After Spring Integration, so that version 7 uses its own classes. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-spring-integration-6</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-embedded</artifactId>
@@ -36,6 +42,24 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>spring-boot-3</id>
+            <phase>test</phase>
+            <configuration>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework.integration</groupId>
+                  <artifactId>spring-integration-core</artifactId>
+                  <version>${spring-integration-6.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.concord.embedded.ConcordTest;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -131,6 +132,7 @@ class ConcordCacheManagerTest {
     }
 
     @Test
+    @Tag("boot-4")
     void reset_caches_clears_every_cache() {
         var manager = builder().build();
         cache(manager, "books").put("alice", 1);

@@ -1,11 +1,14 @@
 package io.concord.spring.boot;
 
+import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.support.NullValue;
+import org.springframework.util.ClassUtils;
 
 /**
  * Hints for native images. They register what the client looks up by name, and the types that Spring's caches serialize
@@ -19,12 +22,23 @@ final class ClientRuntimeHints implements RuntimeHintsRegistrar {
                 .registerTypeIfPresent(
                         classLoader,
                         "io.concord.jcache.ConcordCachingProvider",
-                        MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS)
-                .registerJavaSerialization(SimpleKey.class)
-                .registerJavaSerialization(NullValue.class);
+                        MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
+        registerSerialization(hints, SimpleKey.class);
+        registerSerialization(hints, NullValue.class);
+        Boot3.registerHints(hints, classLoader);
         hints.resources()
                 .registerPattern("META-INF/services/javax.cache.spi.CachingProvider")
                 .registerPattern("META-INF/services/io.concord.jcache.api.ValueFormatProvider")
                 .registerPattern("concord.properties");
+    }
+
+    // Justification: Spring Framework before 7.0.6 has only the deprecated way.
+    @SuppressWarnings("removal")
+    private static void registerSerialization(RuntimeHints hints, Class<? extends Serializable> type) {
+        if (ClassUtils.hasMethod(ReflectionHints.class, "registerJavaSerialization", Class.class)) {
+            hints.reflection().registerJavaSerialization(type);
+        } else {
+            hints.serialization().registerType(type);
+        }
     }
 }

@@ -4,7 +4,9 @@ import io.concord.client.Concord;
 import io.concord.client.ConcordBuilder;
 import io.concord.jcache.ConcordCachingProvider;
 import java.util.List;
+import java.util.Properties;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
@@ -24,7 +26,11 @@ import org.springframework.core.env.Environment;
  * Configures the connection to the cluster: for {@link Concord}, for the caches of {@link ConcordAutoConfiguration}, and for
  * those of {@code spring.cache.type=jcache}. Applications without caches need no library for them.
  */
-@AutoConfiguration(beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+@AutoConfiguration(
+        beforeName = {
+            "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
+            Boot3.CACHE_AUTO_CONFIGURATION
+        })
 @ConditionalOnClass(Concord.class)
 @EnableConfigurationProperties(ConcordClientProperties.class)
 @ImportRuntimeHints(ClientRuntimeHints.class)
@@ -74,6 +80,20 @@ public final class ConcordConnectionAutoConfiguration {
         @Conditional(OnConcordProvider.class)
         JCachePropertiesCustomizer concordJCachePropertiesCustomizer(ClientConnection connection) {
             return properties -> properties.putAll(connection.settings());
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = {"javax.cache.Caching", Boot3.JCACHE_PROPERTIES_CUSTOMIZER})
+    static class OfJCacheInBoot3 {
+        @Bean
+        @Conditional(OnConcordProvider.class)
+        Boot3.Implementation concordJCachePropertiesCustomizer(ObjectProvider<ClientConnection> connection) {
+            return new Boot3.Implementation(Boot3.type(Boot3.JCACHE_PROPERTIES_CUSTOMIZER), arguments -> {
+                ((Properties) arguments[arguments.length - 1])
+                        .putAll(connection.getObject().settings());
+                return null;
+            });
         }
     }
 }

@@ -9,7 +9,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -22,8 +21,12 @@ import org.springframework.context.annotation.Configuration;
  * Configures the health indicator {@code concord}. It uses the Concord cache manager, whether auto-configured or the
  * application's own, or else Boot's JCache manager.
  */
-@AutoConfiguration(after = {ConcordAutoConfiguration.class, CacheAutoConfiguration.class})
-@ConditionalOnClass({HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class, ConcordCacheManager.class})
+@AutoConfiguration(
+        after = ConcordAutoConfiguration.class,
+        afterName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+@ConditionalOnClass(
+        value = ConcordCacheManager.class,
+        name = "org.springframework.boot.health.contributor.HealthIndicator")
 @ConditionalOnEnabledHealthIndicator("concord")
 @EnableConfigurationProperties(ConcordHealthProperties.class)
 public final class ConcordHealthAutoConfiguration {

@@ -2,9 +2,6 @@ package io.concord.spring.boot;
 
 import io.concord.jcache.api.ConcordCaches;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
@@ -17,24 +14,20 @@ public class ConcordHealthIndicator extends AbstractHealthIndicator {
     private final Duration wait;
 
     public ConcordHealthIndicator(ConcordCaches caches, Duration wait) {
-        super("the Concord cluster does not answer");
+        super(ClusterPing.FAILED);
         this.caches = caches;
         this.wait = wait;
     }
 
     @Override
     protected void doHealthCheck(Health.Builder builder) throws Exception {
-        var ping = caches.pingAsync();
-        try {
-            ping.toCompletableFuture().get(wait.toMillis(), TimeUnit.MILLISECONDS);
+        var ping = ClusterPing.of(caches, wait);
+        if (ping.cause() != null) {
+            builder.down(ping.cause());
+        } else if (ping.error() != null) {
+            builder.down().withDetail("error", ping.error());
+        } else {
             builder.up();
-        } catch (TimeoutException e) {
-            builder.down().withDetail("error", "no answer within " + wait.toMillis() + " ms");
-        } catch (ExecutionException e) {
-            builder.down(e.getCause() == null ? e : e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw e;
         }
     }
 }

@@ -1,19 +1,24 @@
 package io.concord.spring.boot;
 
 import io.concord.spring.ConcordSpringCache;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.cache.autoconfigure.metrics.CacheMetricsAutoConfiguration;
-import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
+import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /** Configures the meters of Concord caches. */
-@AutoConfiguration(before = CacheMetricsAutoConfiguration.class, after = ConcordAutoConfiguration.class)
-@ConditionalOnClass({MeterBinder.class, CacheMeterBinderProvider.class, ConcordSpringCache.class})
+@AutoConfiguration(
+        beforeName = "org.springframework.boot.cache.autoconfigure.metrics.CacheMetricsAutoConfiguration",
+        after = ConcordAutoConfiguration.class)
+@ConditionalOnClass(
+        value = ConcordSpringCache.class,
+        name = {
+            "io.micrometer.core.instrument.binder.MeterBinder",
+            "org.springframework.boot.cache.metrics.CacheMeterBinderProvider"
+        })
 public final class ConcordMetersAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(ConcordCacheMeterBinderProvider.class)
@@ -25,6 +30,9 @@ public final class ConcordMetersAutoConfiguration {
     @Bean
     @Lazy(false)
     LateCacheMeters concordLateCacheMeters(ListableBeanFactory beans) {
-        return new LateCacheMeters(beans);
+        return new LateCacheMeters(
+                beans,
+                (cache, managerTag) -> beans.getBeanProvider(CacheMetricsRegistrar.class)
+                        .ifUnique(registrar -> registrar.bindCacheToRegistry(cache, managerTag)));
     }
 }

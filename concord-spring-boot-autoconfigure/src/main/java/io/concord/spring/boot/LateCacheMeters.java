@@ -5,31 +5,33 @@ import io.concord.spring.ConcordSpringCache;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
 
 /** Binds the meters of caches that are created on first use. Boot binds only those of the caches that it finds at startup. */
 final class LateCacheMeters implements SmartInitializingSingleton {
     private final ListableBeanFactory beans;
+    private final BiConsumer<ConcordSpringCache, Tag> binder;
 
-    LateCacheMeters(ListableBeanFactory beans) {
+    /** @param binder gets a cache and the tag of its manager */
+    LateCacheMeters(ListableBeanFactory beans, BiConsumer<ConcordSpringCache, Tag> binder) {
         this.beans = beans;
+        this.binder = binder;
     }
 
     @Override
     public void afterSingletonsInstantiated() {
-        beans.getBeanProvider(CacheMetricsRegistrar.class)
-                .ifUnique(registrar -> beans.getBeansOfType(ConcordCacheManager.class, false, true)
-                        .forEach((beanName, manager) -> follow(registrar, manager, managerTag(beanName))));
+        beans.getBeansOfType(ConcordCacheManager.class, false, true)
+                .forEach((beanName, manager) -> follow(manager, managerTag(beanName)));
     }
 
-    private void follow(CacheMetricsRegistrar registrar, ConcordCacheManager manager, Tag managerTag) {
-        manager.addCreationListener(cache -> registrar.bindCacheToRegistry(cache, managerTag));
+    private void follow(ConcordCacheManager manager, Tag managerTag) {
+        manager.addCreationListener(cache -> binder.accept(cache, managerTag));
         // Other beans may have used a cache since Boot has looked.
         manager.getConcordCaches().stream()
                 .filter(cache -> !hasMeters(cache, managerTag))
-                .forEach(cache -> registrar.bindCacheToRegistry(cache, managerTag));
+                .forEach(cache -> binder.accept(cache, managerTag));
     }
 
     private boolean hasMeters(ConcordSpringCache cache, Tag managerTag) {

@@ -1,8 +1,6 @@
 package io.concord.spring.boot;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
-import org.springframework.boot.cache.autoconfigure.metrics.CacheMetricsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.Configuration;
@@ -11,12 +9,14 @@ import org.springframework.context.annotation.Configuration;
 final class Applications {
     private static final ApplicationContextRunner WITHOUT_CACHING = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
-                    CacheAutoConfiguration.class,
-                    CacheMetricsAutoConfiguration.class,
+                    Moved.CACHE_AUTO_CONFIGURATION.type(),
+                    Moved.CACHE_METRICS_AUTO_CONFIGURATION.type(),
                     ConcordConnectionAutoConfiguration.class,
                     ConcordAutoConfiguration.class,
                     ConcordHealthAutoConfiguration.class,
-                    ConcordMetersAutoConfiguration.class));
+                    ConcordMetersAutoConfiguration.class,
+                    Boot3HealthAutoConfiguration.class,
+                    Boot3MetersAutoConfiguration.class));
 
     private Applications() {}
 

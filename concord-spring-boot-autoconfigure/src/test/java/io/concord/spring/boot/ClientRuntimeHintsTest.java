@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.jcache.ConcordCachingProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class ClientRuntimeHintsTest {
 
     @ParameterizedTest
     @ValueSource(classes = {SimpleKey.class, NullValue.class})
+    @Tag("boot-4")
     void types_that_spring_puts_into_caches_can_be_serialized(Class<?> type) {
         assertThat(hints.reflection().getTypeHint(type))
                 .isNotNull()

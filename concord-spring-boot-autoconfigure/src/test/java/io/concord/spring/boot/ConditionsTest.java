@@ -3,10 +3,10 @@ package io.concord.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.spring.ConcordCacheManager;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
@@ -88,10 +88,11 @@ class ConditionsTest {
 
     @Test
     void cache_manager_customizers_of_spring_boot_are_applied() {
+        var seen = new ArrayList<>();
+
         Applications.withCaching()
-                .withBean(Witness.class)
-                .run(context -> assertThat(context.getBean(Witness.class).seen)
-                        .isSameAs(context.getBean(ConcordCacheManager.class)));
+                .with(Moved.CACHE_MANAGER_CUSTOMIZER.bean("witness", arguments -> seen.add(arguments[0])))
+                .run(context -> assertThat(seen).containsExactly(context.getBean(ConcordCacheManager.class)));
     }
 
     @EnableCaching
@@ -101,15 +102,6 @@ class ConditionsTest {
         @Override
         public CacheResolver cacheResolver() {
             return new SimpleCacheResolver(new ConcurrentMapCacheManager());
-        }
-    }
-
-    static final class Witness implements CacheManagerCustomizer<ConcordCacheManager> {
-        private CacheManager seen = new ConcurrentMapCacheManager();
-
-        @Override
-        public void customize(ConcordCacheManager manager) {
-            seen = manager;
         }
     }
 }

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
-import org.springframework.boot.cache.autoconfigure.JCachePropertiesCustomizer;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -137,14 +136,14 @@ class ConnectionTest {
     void another_jcache_provider_gets_none_of_the_settings() {
         Applications.withoutCaching()
                 .withPropertyValues("spring.cache.jcache.provider=com.acme.Provider")
-                .run(context -> assertThat(context).doesNotHaveBean(JCachePropertiesCustomizer.class));
+                .run(context -> assertThat(context).doesNotHaveBean(Moved.JCACHE_PROPERTIES_CUSTOMIZER.type()));
     }
 
     @Test
     void concords_provider_gets_the_settings_if_it_is_named() {
         Applications.withoutCaching()
                 .withPropertyValues("spring.cache.jcache.provider=io.concord.jcache.ConcordCachingProvider")
-                .run(context -> assertThat(context).hasSingleBean(JCachePropertiesCustomizer.class));
+                .run(context -> assertThat(context).hasSingleBean(Moved.JCACHE_PROPERTIES_CUSTOMIZER.type()));
     }
 
     @Test

@@ -13,12 +13,12 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.cache.CacheManager;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheErrorHandler;
@@ -38,10 +38,12 @@ class CustomizersTest {
     @SuppressWarnings("unchecked")
     void caches_created_by_jcache_customizers_are_used_as_they_are() {
         Applications.withCaching()
-                .withBean(
-                        JCacheManagerCustomizer.class,
-                        () -> manager -> manager.createCache(
-                                "books", new MutableConfiguration<Object, Object>().setStatisticsEnabled(true)))
+                .with(Moved.JCACHE_MANAGER_CUSTOMIZER.bean(
+                        "books",
+                        arguments -> ((CacheManager) arguments[0])
+                                .createCache(
+                                        "books",
+                                        new MutableConfiguration<Object, Object>().setStatisticsEnabled(true))))
                 .run(context -> assertThat(Objects.requireNonNull(context.getBean(ConcordCacheManager.class)
                                         .getConcordCache("books"))
                                 .getNativeCache()

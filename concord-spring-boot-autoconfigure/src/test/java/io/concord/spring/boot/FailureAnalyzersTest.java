@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.context.annotation.Bean;
@@ -78,6 +80,20 @@ class FailureAnalyzersTest {
         var analyses = analyzers().map(analyzer -> analyzer.analyze(new RefusedException("storage-full", "no room")));
 
         assertThat(analyses).isNotEmpty().containsOnlyNulls();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.7.18, true",
+        "3.0.0, true",
+        "3.4.13, true",
+        "3.5.0, false",
+        "3.10.1, false",
+        "4.0.0-M1, false",
+        ", false"
+    })
+    void only_a_spring_boot_before_3_5_is_called_old(@Nullable String version, boolean isOld) {
+        assertThat(OldBoot.sentence(version).isPresent()).isEqualTo(isOld);
     }
 
     private static FailureAnalysis analysis(@Nullable Throwable failure) {

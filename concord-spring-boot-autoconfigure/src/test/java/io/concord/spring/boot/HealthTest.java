@@ -2,17 +2,16 @@ package io.concord.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.spring.ConcordCacheManager;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import javax.cache.CacheManager;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -23,11 +22,20 @@ class HealthTest {
             Applications.withCaching().withPropertyValues("concord.client.endpoints=concord+http://127.0.0.1:1/");
 
     @Test
+    void a_cluster_that_answers_is_reported_as_up() {
+        try (var store = EmbeddedConcord.start()) {
+            Applications.withCaching()
+                    .withPropertyValues("concord.client.endpoints=" + store.address())
+                    .run(context -> assertThat(status(health(context))).isEqualTo("UP"));
+        }
+    }
+
+    @Test
     void an_unavailable_cluster_is_reported_as_down_with_the_reason() {
         NOBODY.withPropertyValues("concord.client.timeout-millis=200").run(context -> {
             var health = health(context);
 
-            assertThat(health.getStatus()).isEqualTo(Status.DOWN);
+            assertThat(status(health)).isEqualTo("DOWN");
             assertThat(error(health)).contains("127.0.0.1:1");
         });
     }
@@ -38,7 +46,7 @@ class HealthTest {
                 .run(context -> {
                     var health = health(context);
 
-                    assertThat(health.getStatus()).isEqualTo(Status.DOWN);
+                    assertThat(status(health)).isEqualTo("DOWN");
                     assertThat(error(health)).isEqualTo("no answer within 10 ms");
                 });
     }
@@ -79,7 +87,7 @@ class HealthTest {
     void the_health_of_another_jcache_provider_is_unknown() {
         NOBODY.withPropertyValues("spring.cache.type=jcache")
                 .withBean("jcacheManager", CacheManager.class, HealthTest::ofAnotherProvider)
-                .run(context -> assertThat(health(context).getStatus()).isEqualTo(Status.UNKNOWN));
+                .run(context -> assertThat(status(health(context))).isEqualTo("UNKNOWN"));
     }
 
     private static CacheManager ofAnotherProvider() {
@@ -92,46 +100,49 @@ class HealthTest {
     @Test
     void the_indicator_can_be_disabled() {
         NOBODY.withPropertyValues("management.health.concord.enabled=false")
-                .run(context -> assertThat(context).doesNotHaveBean(HealthIndicator.class));
+                .run(context -> assertThat(context).doesNotHaveBean(Moved.HEALTH_INDICATOR.type()));
     }
 
     @Test
     void the_indicator_is_disabled_together_with_all_others() {
         NOBODY.withPropertyValues("management.health.defaults.enabled=false")
-                .run(context -> assertThat(context).doesNotHaveBean(HealthIndicator.class));
+                .run(context -> assertThat(context).doesNotHaveBean(Moved.HEALTH_INDICATOR.type()));
     }
 
     @Test
     void there_is_no_indicator_without_a_cache_manager() {
-        Applications.withoutCaching().run(context -> assertThat(context).doesNotHaveBean(HealthIndicator.class));
+        Applications.withoutCaching()
+                .run(context -> assertThat(context).doesNotHaveBean(Moved.HEALTH_INDICATOR.type()));
     }
 
     @Test
     void an_indicator_of_the_application_replaces_concords() {
-        NOBODY.withBean(
-                        "concordHealthIndicator",
-                        HealthIndicator.class,
-                        () -> () -> Health.up().build())
+        NOBODY.with(Moved.HEALTH_INDICATOR.bean("concordHealthIndicator", arguments -> null))
                 .run(context -> assertThat(context)
-                        .hasSingleBean(HealthIndicator.class)
-                        .doesNotHaveBean(ConcordHealthIndicator.class));
+                        .hasSingleBean(Moved.HEALTH_INDICATOR.type())
+                        .doesNotHaveBean("concordHealthContributor"));
     }
 
     @Test
     void an_application_without_actuator_starts() {
-        NOBODY.withClassLoader(new FilteredClassLoader(HealthIndicator.class))
+        NOBODY.withClassLoader(new FilteredClassLoader(Moved.HEALTH_INDICATOR.type()))
                 .run(context -> assertThat(context)
                         .hasNotFailed()
                         .hasSingleBean(ConcordCacheManager.class)
                         .doesNotHaveBean("concordHealthContributor"));
     }
 
-    private static Health health(AssertableApplicationContext context) {
-        return Objects.requireNonNull(context.getBean("concordHealthContributor", HealthIndicator.class)
-                .health());
+    private static Object health(AssertableApplicationContext context) {
+        var type = Moved.HEALTH_INDICATOR.type();
+        return Objects.requireNonNull(Boot3.call(type, context.getBean("concordHealthContributor", type), "health"));
     }
 
-    private static String error(Health health) {
-        return String.valueOf(health.getDetails().get("error"));
+    private static String status(Object health) {
+        return String.valueOf(Boot3.call(health.getClass(), health, "getStatus"));
+    }
+
+    private static String error(Object health) {
+        var details = (Map<?, ?>) Objects.requireNonNull(Boot3.call(health.getClass(), health, "getDetails"));
+        return String.valueOf(details.get("error"));
     }
 }

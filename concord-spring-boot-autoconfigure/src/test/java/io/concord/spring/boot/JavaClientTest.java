@@ -8,7 +8,6 @@ import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.spring.ConcordCacheManager;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.cache.autoconfigure.JCachePropertiesCustomizer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 
 @ConcordTest
@@ -58,10 +57,11 @@ class JavaClientTest {
     @Test
     void an_application_without_caches_needs_no_library_for_them() {
         Applications.withoutCaching()
-                .withClassLoader(new FilteredClassLoader(JCachePropertiesCustomizer.class, ConcordCacheManager.class))
+                .withClassLoader(
+                        new FilteredClassLoader(Moved.JCACHE_PROPERTIES_CUSTOMIZER.type(), ConcordCacheManager.class))
                 .run(context -> assertThat(context)
                         .hasNotFailed()
                         .hasSingleBean(Concord.class)
-                        .doesNotHaveBean(JCachePropertiesCustomizer.class));
+                        .doesNotHaveBean(Moved.JCACHE_PROPERTIES_CUSTOMIZER.type()));
     }
 }

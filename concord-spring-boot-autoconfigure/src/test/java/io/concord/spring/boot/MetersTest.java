@@ -20,8 +20,9 @@ import java.util.Properties;
 import java.util.Set;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Configuration;
@@ -90,7 +91,8 @@ class MetersTest {
     /** Uses a cache during the start, after Boot has bound the meters. */
     @Configuration(proxyBeanMethods = false)
     static class Shop {
-        Shop(CacheManager manager, CacheMetricsRegistrar registrar) {
+        Shop(CacheManager manager, BeanFactory beans) {
+            beans.getBean("cacheMetricsRegistrar");
             manager.getCache("prices");
         }
     }
@@ -99,7 +101,7 @@ class MetersTest {
     void the_meters_show_the_statistics_of_the_cache() {
         var cache = counting("books");
         var registry = new SimpleMeterRegistry();
-        new ConcordCacheMeterBinderProvider().getMeterBinder(cache, Set.of()).bindTo(registry);
+        new ConcordCacheMeters(cache, Set.of()).bindTo(registry);
 
         cache.get("alice");
         cache.put("alice", "wonderland");
@@ -132,6 +134,7 @@ class MetersTest {
     }
 
     @Test
+    @Tag("boot-4")
     void a_meter_provider_of_the_application_replaces_concords() {
         Applications.withCaching()
                 .withBean("own", ConcordCacheMeterBinderProvider.class)

@@ -1,0 +1,95 @@
+package io.concord.spring.boot;
+
+import io.concord.jcache.ConcordCachingProvider;
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.spring.ConcordCacheManager;
+import java.lang.System.Logger.Level;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.cache.CacheManager;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Configures the health indicator of {@link ConcordHealthAutoConfiguration} in Spring Boot 3. */
+@AutoConfiguration(after = ConcordAutoConfiguration.class, afterName = Boot3.CACHE_AUTO_CONFIGURATION)
+@ConditionalOnClass(value = ConcordCacheManager.class, name = Boot3.HEALTH_INDICATOR)
+@Conditional(Boot3HealthAutoConfiguration.OnEnabled.class)
+@EnableConfigurationProperties(ConcordHealthProperties.class)
+final class Boot3HealthAutoConfiguration {
+    private static final System.Logger LOG = System.getLogger(Boot3HealthAutoConfiguration.class.getName());
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnSingleCandidate(ConcordCacheManager.class)
+    @ConditionalOnMissingBean(name = {"concordHealthIndicator", "concordHealthContributor"})
+    static class OfAdapter {
+        @Bean
+        Boot3.Implementation concordHealthContributor(BeanFactory beans) {
+            return indicator(
+                    beans, () -> beans.getBean(ConcordCacheManager.class).getCacheManager());
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnMissingBean(
+            value = ConcordCacheManager.class,
+            name = {"concordHealthIndicator", "concordHealthContributor"})
+    @ConditionalOnProperty(name = "spring.cache.type", havingValue = "jcache")
+    @ConditionalOnSingleCandidate(CacheManager.class)
+    @Conditional(OnConcordProvider.class)
+    static class OfJCache {
+        @Bean
+        Boot3.Implementation concordHealthContributor(BeanFactory beans) {
+            return indicator(beans, () -> beans.getBean(CacheManager.class));
+        }
+    }
+
+    /** Looks up the other beans at each check, because Spring creates a factory bean before its post-processors. */
+    private static Boot3.Implementation indicator(BeanFactory beans, Supplier<CacheManager> manager) {
+        return new Boot3.Implementation(Boot3.type(Boot3.HEALTH_INDICATOR), arguments -> {
+            var builder = check(manager.get(), beans.getBean(ConcordHealthProperties.class));
+            return Boot3.call(builder.getClass(), builder, "build");
+        });
+    }
+
+    private static Object check(CacheManager manager, ConcordHealthProperties properties) {
+        if (!(manager.getCachingProvider() instanceof ConcordCachingProvider)) {
+            return builder("unknown");
+        }
+        var ping = ClusterPing.of(manager.unwrap(ConcordCaches.class), properties.timeout());
+        if (ping.error() == null) {
+            return builder("up");
+        }
+        if (ping.cause() != null) {
+            LOG.log(Level.WARNING, ClusterPing.FAILED, ping.cause());
+        }
+        var down = builder("down");
+        Boot3.call(down.getClass(), down, "withDetail", "error", ping.error());
+        return down;
+    }
+
+    private static Object builder(String status) {
+        return Objects.requireNonNull(Boot3.call(Boot3.type(Boot3.HEALTH), null, status));
+    }
+
+    static final class OnEnabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            var environment = context.getEnvironment();
+            return environment.getProperty(
+                    "management.health.concord.enabled",
+                    Boolean.class,
+                    environment.getProperty("management.health.defaults.enabled", Boolean.class, true));
+        }
+    }
+}
