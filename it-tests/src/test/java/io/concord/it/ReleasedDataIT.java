@@ -1,24 +1,23 @@
 package io.concord.it;
 
+import static io.concord.it.ReleasedData.NODE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.session.FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
 
 import dev.openfeature.sdk.ImmutableContext;
 import dev.openfeature.sdk.Value;
+import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.client.Concord;
-import io.concord.client.ConcordBuilder;
 import io.concord.client.Instance;
 import io.concord.client.Leader;
-import io.concord.embedded.EmbeddedConcord;
 import io.concord.openfeature.ConcordProvider;
 import io.concord.shedlock.ConcordLockProvider;
 import io.concord.spring.integration.ConcordLockRegistry;
 import io.concord.spring.session.ConcordSessionRepository;
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,35 +44,18 @@ class ReleasedDataIT {
     private static final String PARTS = "io.concord.it.ReleasedData#PARTS";
     private static final ReleasedData DATA = new ReleasedData("ff8d276a");
 
-    private final EmbeddedHost host = started();
-
-    /** An administrator, because the leases belong to identities of the provider that the release had. */
-    private final Client http = host.client(TokenGroup.ADMIN);
-
-    private final Concord concord = client().connect();
+    private final LocalCluster cluster = Clusters.of(1, "released-data");
+    private final Client http = SharedCluster.client(cluster, NODE, TokenGroup.WRITER);
+    private final Concord concord = ReleasedData.client(cluster, "alice").connect();
     private final ConcordSessionRepository sessions = new ConcordSessionRepository(concord, event -> {});
-    private final ConcordProvider flags = new ConcordProvider(client(), ConcordProvider.PREFIX, Optional.empty());
+    private final ConcordProvider flags =
+            new ConcordProvider(ReleasedData.client(cluster, "alice"), ConcordProvider.PREFIX, Optional.empty());
     private final List<String> entriesAtStart = new ArrayList<>();
 
-    private static EmbeddedHost started() {
-        var directory = Clusters.emptied("released-data");
-        try {
-            DATA.unpack(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return EmbeddedHost.start(EmbeddedConcord.builder().directory(directory));
-    }
-
-    private ConcordBuilder client() {
-        return Concord.builder()
-                .endpoints(host.endpoint().toString())
-                .token(host.token(TokenGroup.WRITER))
-                .timeout(Duration.ofSeconds(30));
-    }
-
     @BeforeAll
-    void read_the_data_of_the_release() {
+    void start_with_the_data_of_the_release() throws IOException {
+        DATA.unpack(cluster.files(NODE).data());
+        cluster.startAllAndAwaitReady(Clusters.START_TIMEOUT);
         entriesAtStart.addAll(ReleasedData.list(concord));
         flags.initialize(new ImmutableContext());
     }
@@ -82,7 +64,7 @@ class ReleasedDataIT {
     void stop() {
         flags.shutdown();
         concord.close();
-        host.close();
+        cluster.close();
     }
 
     @Test
