@@ -112,6 +112,8 @@
     <tests.included/>
     <tests.excluded>long</tests.excluded>
     <tests.excluded.boot-3>long | boot-4</tests.excluded.boot-3>
+    <!-- A unit test that hangs fails after this time, and prints the stacks of all threads. -->
+    <tests.timeout>5m</tests.timeout>
     <tck.skip>true</tck.skip>
     <slice.minutes>0</slice.minutes>
     <!-- Integration tests on two threads. Only in the default part, whose tests start few servers. -->
@@ -571,6 +573,8 @@
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <random.seed>${random.seed}</random.seed>
               <simulation.seeds>${simulation.seeds}</simulation.seeds>
               <property.tries>${property.tries}</property.tries>
@@ -682,6 +686,7 @@
         <tests.included>long | random</tests.included>
         <tests.excluded/>
         <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
+        <tests.timeout>1d</tests.timeout>
         <tck.skip>false</tck.skip>
         <tests.parallel>false</tests.parallel>
         <jacoco.skip>true</jacoco.skip>
@@ -707,6 +712,7 @@
         <tests.included>long | random</tests.included>
         <tests.excluded/>
         <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
+        <tests.timeout>1d</tests.timeout>
         <tck.skip>false</tck.skip>
         <tests.parallel>false</tests.parallel>
         <jacoco.skip>true</jacoco.skip>
@@ -724,6 +730,7 @@
       <properties>
         <tests.excluded/>
         <tests.excluded.boot-3>boot-4</tests.excluded.boot-3>
+        <tests.timeout>1d</tests.timeout>
         <tests.parallel>false</tests.parallel>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
         <raft.simulation.schedules>1000000</raft.simulation.schedules>
