@@ -10,19 +10,4 @@
   <artifactId>concord-spring-integration-6</artifactId>
   <name>Concord for Spring Integration 6</name>
   <description>The one interface of Spring Integration 7 that Concord's lock registry needs on version 6.</description>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>io.concord.spring.integration.six</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

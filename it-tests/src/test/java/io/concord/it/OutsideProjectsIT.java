@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 @BesideSharedCluster
 class OutsideProjectsIT {
     private static final Path PROJECTS = Clusters.projectHome().resolve("it-tests/src/outside");
-    private static final String VERSION = "0.1.0-SNAPSHOT";
     private static final List<String> MODULES = List.of(
             "concord-client",
             "concord-embedded",
@@ -29,7 +28,7 @@ class OutsideProjectsIT {
     @Test
     void the_examples_of_the_manual_are_part_of_the_projects() throws IOException {
         var sources = new StringBuilder();
-        for (var file : files()) {
+        for (var file : OutsideProject.files(PROJECTS)) {
             sources.append(Files.readString(file));
         }
         var examples = Pattern.compile("(?s)```(?:java|xml)\n(.*?)```")
@@ -46,57 +45,8 @@ class OutsideProjectsIT {
     @Test
     @Tag("long")
     void their_tests_pass_outside_the_checkout(@TempDir Path directory) throws Exception {
-        var copy = directory.resolve("projects");
-        for (var file : files()) {
-            var target = copy.resolve(PROJECTS.relativize(file));
-            Files.createDirectories(target.getParent());
-            Files.copy(file, target);
-        }
-        var log = directory.resolve("build.log");
+        var log = OutsideProject.copy(PROJECTS, MODULES, directory).build("test");
 
-        var build = new ProcessBuilder(
-                        Clusters.projectHome().resolve("mvnw").toString(),
-                        "-ntp",
-                        "-Dmaven.repo.local=" + repository(directory.resolve("repository")),
-                        "-Dmaven.repo.local.tail=" + Path.of(System.getProperty("user.home"), ".m2", "repository"),
-                        "test")
-                .directory(copy.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertThat(build.waitFor(10, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            build.descendants().forEach(ProcessHandle::destroyForcibly);
-            build.destroyForcibly();
-        }
-
-        assertThat(Files.readString(log))
-                .contains("BUILD SUCCESS", "shop.GreetingTest", "shop.ShopTest", "shop.NeighboursTest");
-    }
-
-    private static List<Path> files() throws IOException {
-        try (var all = Files.walk(PROJECTS)) {
-            return all.filter(Files::isRegularFile).toList();
-        }
-    }
-
-    /** Fills a Maven repository with the jars of this build, and with the poms that they contain. */
-    private static Path repository(Path root) throws IOException {
-        Files.copy(Clusters.projectHome().resolve("pom.xml"), place(root, "concord", "pom"));
-        for (var module : MODULES) {
-            var jar = Clusters.projectHome().resolve(module + "/target/" + module + "-" + VERSION + ".jar");
-            Files.copy(jar, place(root, module, "jar"));
-            try (var content = FileSystems.newFileSystem(jar)) {
-                Files.copy(content.getPath("META-INF/maven/io.concord", module, "pom.xml"), place(root, module, "pom"));
-            }
-        }
-        return root;
-    }
-
-    private static Path place(Path root, String artifact, String extension) throws IOException {
-        return Files.createDirectories(
-                        root.resolve("io/concord").resolve(artifact).resolve(VERSION))
-                .resolve(artifact + "-" + VERSION + "." + extension);
+        assertThat(log).contains("shop.GreetingTest", "shop.ShopTest", "shop.NeighboursTest");
     }
 }
