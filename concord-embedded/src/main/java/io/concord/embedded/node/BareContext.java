@@ -12,7 +12,8 @@ final class BareContext extends StandardContext {
         setName("");
         setPath("");
         setUseNaming(false);
-        setUnloadDelay(0);
+        // The least delay. Tomcat waits for running requests in steps of a twentieth of it, and a step of 0 never ends.
+        setUnloadDelay(20);
         setIgnoreAnnotations(true);
         setInstanceManager(new SimpleInstanceManager());
         setLoader(new ServerLoader(this));
