@@ -12,6 +12,10 @@
   <name>Concord for Spring Session</name>
   <description>HTTP sessions for Spring Session, with auto-configuration for Spring Boot.</description>
 
+  <properties>
+    <spring-session-3.version>3.5.7</spring-session-3.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <!-- First, so that all modules use the same JUnit. -->
@@ -57,9 +61,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Optional: exists only for Spring Boot 4. Without it, this module configures the filter and the cookie itself. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-session</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- Optional: an application with WebFlux has it. -->
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.springframework.session</groupId>
@@ -90,6 +102,38 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-security-oauth2-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-validation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-webflux</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-oauth2-jose</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The store that applications switch from. One contract test runs on both. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-session-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
       <scope>test</scope>
     </dependency>
@@ -112,6 +156,81 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>spring-boot-3</id>
+            <phase>test</phase>
+            <configuration>
+              <!-- These tests use nothing that differs between the versions. -->
+              <excludes>
+                <exclude>**/*$*</exclude>
+                <exclude>ChangesTest</exclude>
+                <exclude>ConcordSessionRepositoryTest</exclude>
+              </excludes>
+              <classpathDependencyExcludes combine.children="append">
+                <exclude>com.nimbusds</exclude>
+                <exclude>net.minidev</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-web</artifactId>
+                  <version>${spring-boot-3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-oauth2-client</artifactId>
+                  <version>${spring-boot-3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-jdbc</artifactId>
+                  <version>${spring-boot-3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-test</artifactId>
+                  <version>${spring-boot-3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-webflux</artifactId>
+                  <version>${spring-framework-6.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework</groupId>
+                  <artifactId>spring-test</artifactId>
+                  <version>${spring-framework-6.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.session</groupId>
+                  <artifactId>spring-session-jdbc</artifactId>
+                  <version>${spring-session-3.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+          <!-- An application of Spring Boot 4 that has only this module. -->
+          <execution>
+            <id>without-spring-boot-session</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <reportNameSuffix>without-spring-boot-session</reportNameSuffix>
+              <includes>
+                <include>AutoConfigurationTest</include>
+                <include>ServletSettingsTest</include>
+              </includes>
+              <classpathDependencyExcludes>
+                <exclude>org.springframework.boot:spring-boot-session*</exclude>
+              </classpathDependencyExcludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The class path of the manual's application, which it-tests starts. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -124,6 +243,11 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/shop.classpath</outputFile>
+              <!-- These would configure what the manual's application does not have. -->
+              <excludeArtifactIds>
+                spring-boot-session,spring-boot-session-jdbc,spring-session-jdbc,spring-boot-jdbc,spring-boot-webflux,
+                spring-boot-validation,spring-boot-security-oauth2-client,spring-security-oauth2-client,spring-security-oauth2-jose
+              </excludeArtifactIds>
             </configuration>
           </execution>
         </executions>

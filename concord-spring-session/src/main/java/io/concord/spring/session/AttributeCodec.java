@@ -4,58 +4,69 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InvalidClassException;
-import java.io.ObjectInputFilter;
 import java.io.ObjectOutputStream;
 import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.ConfigurableObjectInputStream;
 
 /**
- * Converts the values of attributes to bytes and back, by Java serialization. Any client that may write the sessions can choose the
- * bytes, so the codec reads only allowed classes.
+ * Converts the values of attributes to bytes and back, by Java serialization with the {@link AllowedClasses}. A value that cannot be
+ * converted is logged, and never fails the request.
  */
 final class AttributeCodec {
     private static final System.Logger LOG = System.getLogger(AttributeCodec.class.getName());
 
-    private static final int DEPTH_MAX = 100;
-
-    /** Maximum number of array elements for each byte of the stream. The arrays of collections have fewer. */
-    private static final long ELEMENTS_EACH_BYTE = 8;
-
-    /** Number of array elements that every stream may have, whatever its size. */
-    private static final long ELEMENTS_FREE = 4096;
-
-    /**
-     * Value types and collections of the JDK, and what Spring itself keeps in sessions. The tokens of OpenID Connect have a URL,
-     * and flash attributes can have the errors of a form.
-     */
-    private static final String KNOWN =
-            "java.io.*;java.lang.*;java.math.*;java.net.URI;java.net.URL;java.sql.*;java.time.**;java.util.*;"
-                    + "java.util.concurrent.**;java.util.regex.Pattern;jakarta.servlet.http.Cookie;"
-                    + "org.springframework.context.support.DefaultMessageSourceResolvable;org.springframework.http.*;"
-                    + "org.springframework.security.**;org.springframework.session.**;org.springframework.util.*;"
-                    + "org.springframework.validation.*;org.springframework.web.**;!*";
-
-    private final ObjectInputFilter classes;
+    private final AllowedClasses classes;
     private final @Nullable ClassLoader loader;
+    private final ScopedBeans scopedBeans;
 
-    /** @param patterns more classes, in the syntax of {@link ObjectInputFilter.Config#createFilter}; the first match decides */
-    AttributeCodec(String patterns, @Nullable ClassLoader loader) {
-        this.classes = ObjectInputFilter.Config.createFilter((patterns.isBlank() ? "" : patterns + ";") + KNOWN);
+    /** @param patterns see {@link AllowedClasses} */
+    AttributeCodec(String patterns, @Nullable ClassLoader loader, @Nullable BeanFactory beans) {
+        this.classes = new AllowedClasses(patterns);
         this.loader = loader;
+        this.scopedBeans = new ScopedBeans(beans);
     }
 
-    /** @throws IllegalArgumentException if the value cannot be serialized, or cannot be read again */
-    byte[] write(String name, Object value) {
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new ObjectOutputStream(bytes)) {
-            out.writeObject(value);
-            out.flush();
-            var written = bytes.toByteArray();
-            decode(written);
-            return written;
-        } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
-            throw new IllegalArgumentException("the session attribute '" + name + "' cannot be saved: " + e, e);
+    /** Logs that the value of an attribute is not saved. */
+    static void notSaved(String name, String reason) {
+        LOG.log(Level.ERROR, "the session attribute '" + name + "' cannot be saved: " + reason);
+    }
+
+    /** Returns the bytes of a value, with {@link Substitutes} if it needs them; empty if it could not be read again. */
+    Optional<byte[]> write(String name, Object value) {
+        try {
+            return Optional.of(readable(value, part -> part));
+        } catch (IOException needsSubstitutes) {
+            if (name.equals(Substitutes.FLASH_MAPS) && value instanceof List<?> maps) {
+                var storable = Substitutes.flashMaps(
+                        maps,
+                        (key, flash) -> flash == null
+                                || write(key + " (flash attribute)", flash).isPresent());
+                return withSubstitutes(name, new CopyOnWriteArrayList<>(storable));
+            }
+            return withSubstitutes(name, value);
+        }
+    }
+
+    private Optional<byte[]> withSubstitutes(String name, Object value) {
+        try {
+            return Optional.of(readable(value, this::substitute));
+        } catch (IOException e) {
+            notSaved(name, e.toString());
+            return Optional.empty();
+        }
+    }
+
+    /** Returns bytes that stay the same until the value is changed; null if the value cannot be serialized. */
+    byte @Nullable [] state(Object value) {
+        try {
+            return encode(value, this::substitute);
+        } catch (IOException loggedByWrite) {
+            return null;
         }
     }
 
@@ -66,51 +77,97 @@ final class AttributeCodec {
     @Nullable Object read(String name, byte[] bytes) {
         try {
             return decode(bytes);
-        } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (IOException e) {
             LOG.log(Level.WARNING, "the session attribute '" + name + "' cannot be read, and counts as missing", e);
             return null;
         }
     }
 
-    private Object decode(byte[] bytes) throws IOException, ClassNotFoundException {
-        var filter = new StreamFilter(bytes.length);
-        try (var in = new ConfigurableObjectInputStream(new ByteArrayInputStream(bytes), loader)) {
-            in.setObjectInputFilter(filter);
-            return in.readObject();
-        } catch (InvalidClassException e) {
-            throw filter.refusal.isEmpty() ? e : new IOException(filter.refusal, e);
+    private @Nullable Object substitute(Object part) {
+        if (part instanceof Throwable exception) {
+            return isStorable(exception) ? exception : Substitutes.exception(exception, this::isStorable);
+        }
+        return Substitutes.isUpload(part) ? null : ScopedBeans.referenceOr(part);
+    }
+
+    /** Leaves out the causes, each of which gets its own substitute. */
+    private boolean isStorable(Throwable exception) {
+        try {
+            readable(exception, part -> part instanceof Throwable && part != exception ? new Throwable() : part);
+            return true;
+        } catch (IOException needsSubstitute) {
+            return false;
         }
     }
 
-    /** Checks one stream. Remembers the reason for a refusal, because the exception of the JDK does not contain it. */
-    private final class StreamFilter implements ObjectInputFilter {
-        private long elementsLeft;
-        private String refusal = "";
+    private byte[] readable(Object value, Replacement replacement) throws IOException {
+        var bytes = encode(value, replacement);
+        decode(bytes);
+        return bytes;
+    }
 
-        StreamFilter(int streamBytes) {
-            this.elementsLeft = ELEMENTS_FREE + ELEMENTS_EACH_BYTE * streamBytes;
+    /** Chooses what is written for each object of a value. */
+    private interface Replacement {
+        @Nullable Object of(Object part);
+    }
+
+    private static byte[] encode(Object value, Replacement replacement) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new Output(bytes, replacement)) {
+            out.writeObject(value);
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            throw new IOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private @Nullable Object decode(byte[] bytes) throws IOException {
+        var check = classes.check(bytes.length);
+        try (var in = new Input(bytes, check)) {
+            return in.readObject();
+        } catch (InvalidClassException e) {
+            throw check.refusal().isEmpty() ? e : new IOException(check.refusal(), e);
+        } catch (ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
+            throw new IOException(e);
+        }
+    }
+
+    private static final class Output extends ObjectOutputStream {
+        private final Replacement replacement;
+
+        Output(ByteArrayOutputStream bytes, Replacement replacement) throws IOException {
+            super(bytes);
+            this.replacement = replacement;
+            enableReplaceObject(true);
         }
 
         @Override
-        public Status checkInput(FilterInfo info) {
-            elementsLeft -= Math.max(0, info.arrayLength());
-            if (elementsLeft < 0) {
-                return refused("its arrays are too long for a stream of this size");
-            }
-            if (info.depth() > DEPTH_MAX) {
-                return refused("it has more than " + DEPTH_MAX + " objects within each other");
-            }
-            var type = info.serialClass();
-            return type != null && classes.checkInput(info) == Status.REJECTED
-                    ? refused(type.getTypeName()
-                            + " is not allowed in sessions; allow it by concord.client.serial-filter="
-                            + type.getPackageName() + ".*, or without Spring Boot by setSerialFilter")
-                    : Status.ALLOWED;
+        protected @Nullable Object replaceObject(@Nullable Object part) {
+            return part == null ? null : replacement.of(part);
+        }
+    }
+
+    private final class Input extends ConfigurableObjectInputStream {
+        private final AllowedClasses.Check check;
+
+        Input(byte[] bytes, AllowedClasses.Check check) throws IOException {
+            super(new ByteArrayInputStream(bytes), loader);
+            this.check = check;
+            setObjectInputFilter(check);
+            enableResolveObject(true);
         }
 
-        private Status refused(String reason) {
-            refusal = reason;
-            return Status.REJECTED;
+        @Override
+        protected @Nullable Object resolveObject(@Nullable Object part) throws IOException {
+            if (part instanceof ScopedBeans.Reference reference) {
+                var proxy = scopedBeans.proxyOf(reference);
+                check.allow(proxy);
+                return proxy;
+            }
+            if (part != null) {
+                check.destructionCallback(part);
+            }
+            return part;
         }
     }
 }

@@ -4,48 +4,50 @@ import io.concord.spring.session.SessionHead.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.session.Session;
 import org.springframework.session.SessionIdGenerator;
 
 /**
- * A session as one request sees it. It remembers what the request has changed, so that a save changes nothing else. An object that
- * is changed in place must be set again to be saved. Not safe for use by several threads.
+ * A session as one request sees it. A save writes what the request has set, removed or changed in place, and nothing else. Safe for
+ * use by several threads.
  */
 public final class ConcordSession implements Session {
-    private final AttributeCodec codec;
     private final SessionIdGenerator ids;
+
+    /** May wait for a save, so it is called without the lock. */
+    private final Consumer<ConcordSession> afterChange;
+
+    // Guarded by this.
+    private final HeldAttributes attributes;
     private StoredSession stored;
     private String id;
     private Instant accessed;
     private @Nullable Duration newInterval;
+    private CompletableFuture<?> lastSave = CompletableFuture.completedFuture(null);
 
-    /** The values that were read or set. An attribute that was removed has none. */
-    private final Map<String, Optional<Object>> values = new HashMap<>();
-
-    /** The names of the attributes that were set or removed since the last save. */
-    private final Set<String> unsaved = new HashSet<>();
-
-    ConcordSession(AttributeCodec codec, SessionIdGenerator ids, StoredSession stored) {
-        this.codec = codec;
+    ConcordSession(
+            AttributeCodec codec, SessionIdGenerator ids, StoredSession stored, Consumer<ConcordSession> afterChange) {
+        this.attributes = new HeldAttributes(codec);
         this.ids = ids;
         this.stored = stored;
         this.id = stored.id();
         this.accessed = stored.accessed();
+        this.afterChange = afterChange;
     }
 
     @Override
-    public String getId() {
+    public synchronized String getId() {
         return id;
     }
 
     @Override
-    public String changeSessionId() {
+    public synchronized String changeSessionId() {
         id = ids.generate();
         return id;
     }
@@ -53,27 +55,22 @@ public final class ConcordSession implements Session {
     @Override
     // Justification: Spring Session lets callers choose the type of an attribute.
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    public <T> @Nullable T getAttribute(String name) {
-        return (T) values.computeIfAbsent(name, this::read).orElse(null);
-    }
-
-    private Optional<Object> read(String name) {
-        return Optional.ofNullable(stored.attributes().get(name)).map(bytes -> codec.read(name, bytes));
+    public synchronized <T> @Nullable T getAttribute(String name) {
+        return (T) attributes.get(name, stored);
     }
 
     /** Leaves out attributes that this version of the application cannot read, for which {@link #getAttribute} returns null. */
     @Override
-    public Set<String> getAttributeNames() {
-        var names = new HashSet<>(stored.attributes().keySet());
-        names.addAll(unsaved);
-        names.removeIf(name -> getAttribute(name) == null);
-        return names;
+    public synchronized Set<String> getAttributeNames() {
+        return attributes.names(stored);
     }
 
     @Override
     public void setAttribute(String name, @Nullable Object value) {
-        values.put(name, Optional.ofNullable(value));
-        unsaved.add(name);
+        synchronized (this) {
+            attributes.set(name, value, stored);
+        }
+        afterChange.accept(this);
     }
 
     @Override
@@ -82,91 +79,105 @@ public final class ConcordSession implements Session {
     }
 
     @Override
-    public Instant getCreationTime() {
+    public synchronized Instant getCreationTime() {
         return stored.head().created();
     }
 
     @Override
     public void setLastAccessedTime(Instant time) {
-        accessed = time.truncatedTo(ChronoUnit.MILLIS);
+        synchronized (this) {
+            accessed = time.truncatedTo(ChronoUnit.MILLIS);
+        }
+        afterChange.accept(this);
     }
 
     @Override
-    public Instant getLastAccessedTime() {
+    public synchronized Instant getLastAccessedTime() {
         return accessed;
     }
 
     @Override
     public void setMaxInactiveInterval(Duration interval) {
-        newInterval = interval;
+        synchronized (this) {
+            newInterval = interval;
+        }
+        afterChange.accept(this);
     }
 
     @Override
-    public Duration getMaxInactiveInterval() {
+    public synchronized Duration getMaxInactiveInterval() {
         return newInterval == null ? stored.head().interval() : newInterval;
     }
 
     /** Returns whether the session has not been used for too long by the clock of this machine. The cluster has its own clock. */
     @Override
-    public boolean isExpired() {
+    public synchronized boolean isExpired() {
         var interval = getMaxInactiveInterval();
         return !interval.isNegative() && !Instant.now().isBefore(accessed.plus(interval));
     }
 
+    /** Runs a save when the one before has ended. The methods below are called only within it. */
+    <T> CompletableFuture<T> inTurn(Supplier<CompletableFuture<T>> save) {
+        var ended = new CompletableFuture<Boolean>();
+        CompletableFuture<?> before;
+        synchronized (this) {
+            before = lastSave;
+            lastSave = ended;
+        }
+        return before.thenCompose(free -> save.get()).whenComplete((result, failure) -> ended.complete(true));
+    }
+
     /** Returns the session as it was read, or as it was last saved. */
-    StoredSession stored() {
+    synchronized StoredSession stored() {
         return stored;
     }
 
-    boolean hasChangedAttributes() {
-        return !unsaved.isEmpty();
-    }
-
-    /** Returns whether this version of the application cannot read some of the attributes that stay as they are. */
-    boolean hasUnreadableAttributes() {
-        return stored.attributes().keySet().stream()
-                .anyMatch(name -> !unsaved.contains(name) && getAttribute(name) == null);
-    }
-
-    boolean isChanged() {
-        return !stored.isSaved()
+    /** Returns the session with all changes, but still with the stored user; empty if nothing has changed. */
+    synchronized Optional<StoredSession> next(SessionKeys keys) {
+        var isChanged = attributes.collect(stored, keys)
+                || !stored.isSaved()
                 || !id.equals(stored.id())
                 || !accessed.equals(stored.accessed())
-                || !getMaxInactiveInterval().equals(stored.head().interval())
-                || hasChangedAttributes();
-    }
-
-    /**
-     * Returns the session with all changes.
-     *
-     * @param user the name of the user; empty before a login
-     */
-    StoredSession next(String user) {
-        var attributes = new HashMap<>(stored.attributes());
-        for (var name : unsaved) {
-            values.getOrDefault(name, Optional.empty())
-                    .ifPresentOrElse(
-                            value -> attributes.put(name, codec.write(name, value)), () -> attributes.remove(name));
+                || !getMaxInactiveInterval().equals(stored.head().interval());
+        if (!isChanged) {
+            return Optional.empty();
         }
         var isRenamed = stored.isSaved() && !id.equals(stored.id());
         var state = isRenamed ? State.RENAMED : stored.head().state();
-        var head = new SessionHead(getCreationTime(), getMaxInactiveInterval(), state, user);
-        return new StoredSession(id, stored.revision(), head, accessed, attributes);
+        var head = new SessionHead(
+                getCreationTime(),
+                getMaxInactiveInterval(),
+                state,
+                stored.head().user());
+        return Optional.of(new StoredSession(id, stored.revision(), head, accessed, attributes.applyTo(stored)));
     }
 
-    /** Marks all changes as saved. */
-    void saved(StoredSession next) {
+    /** Marks the changes of {@link #next} as saved. */
+    synchronized void saved(StoredSession next) {
         stored = next;
-        newInterval = null;
-        unsaved.clear();
+        if (next.head().interval().equals(newInterval)) {
+            newInterval = null;
+        }
+        attributes.saved();
     }
 
-    /** Replaces the stored state by that of another request, and keeps the unsaved changes of this one. */
-    void rebase(StoredSession fresh) {
+    /** Replaces the stored state by that of another request, and keeps the objects and changes of this one. */
+    synchronized void rebase(StoredSession fresh) {
         if (accessed.isBefore(fresh.accessed())) {
             accessed = fresh.accessed();
         }
-        values.keySet().retainAll(unsaved);
         stored = fresh;
+    }
+
+    /** Makes this a new session, with its current id and the attributes that the request has seen. */
+    synchronized void detach() {
+        var head = stored.head();
+        var created = new SessionHead(head.created(), head.interval(), State.CREATED, head.user());
+        stored = new StoredSession(id, StoredSession.UNSAVED, created, accessed, stored.attributes());
+    }
+
+    /** Gives up the largest unsaved value, and returns whether there was one. */
+    synchronized boolean dropLargest(String reason) {
+        return attributes.dropLargest(reason);
     }
 }

@@ -1,13 +1,25 @@
 package io.concord.spring.session;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.session.FlushMode;
 
 /**
  * Settings of the sessions in Concord.
  *
  * @param keyPrefix Prefix of the keys of all sessions. Applications with the same prefix share their sessions.
+ * @param flushMode When a servlet application saves a session: with the response, or at once after each change.
  */
 @ConfigurationProperties("concord.session")
 public record ConcordSessionProperties(
-        @DefaultValue("sessions/") String keyPrefix) {}
+        @DefaultValue("sessions/") String keyPrefix,
+        @DefaultValue("on-save") FlushMode flushMode) {
+    @ConstructorBinding
+    public ConcordSessionProperties {}
+
+    /** Creates settings that save a session with the response. */
+    public ConcordSessionProperties(String keyPrefix) {
+        this(keyPrefix, FlushMode.ON_SAVE);
+    }
+}

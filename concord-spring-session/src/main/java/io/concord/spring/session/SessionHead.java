@@ -20,7 +20,7 @@ record SessionHead(Instant created, Duration interval, State state, String user)
         CREATED,
         /** The session had another id before. */
         RENAMED,
-        /** The session has another id now. This head stays for a moment, so that watchers do not report the session as deleted. */
+        /** The session has another id now. This head stays for a moment, so that watchers and requests can tell that from a deletion. */
         MOVED
     }
 

@@ -17,9 +17,17 @@ record SessionKeys(String prefix) {
 
     private static final int ID_LENGTH_MAX = 256;
 
+    /** The cluster's limit, in bytes. */
+    private static final int KEY_LENGTH_MAX = 1024;
+
     /** Returns whether a session can have this id. Clients send any text as an id. */
     static boolean isPossibleId(String id) {
         return !id.isEmpty() && encoded(id).length() <= ID_LENGTH_MAX;
+    }
+
+    /** Returns whether the name of an attribute fits into a key. */
+    boolean isPossibleAttribute(String id, String name) {
+        return attribute(id, name).getBytes(StandardCharsets.UTF_8).length <= KEY_LENGTH_MAX;
     }
 
     /** Returns the prefix of the heads and attributes of all sessions. */

@@ -11,33 +11,40 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * The sessions in the cluster. A session has an entry for its head and one for each attribute, for the time of its last access, and
  * for its user. Each save is one transaction that gives all of them the same deadline, so they expire together.
  */
 record SessionStore(Concord concord, SessionKeys keys) {
-    private static final Ttl MOMENT = Ttl.of(Duration.ofSeconds(1));
-
-    /** Returns the session that has this id; empty if there is none. */
-    Optional<StoredSession> find(String id) {
-        return await(findAsync(id));
-    }
+    /** How long a head stays after its session has got another id: longer than a login takes. */
+    private static final Ttl MOMENT = Ttl.of(Duration.ofSeconds(10));
 
     /** Returns the sessions of a user. */
-    List<StoredSession> ofUser(String name) {
-        var found = await(concord.entries().listAsync(keys.user(name))).stream()
-                .map(entry -> findAsync(keys.idOfUser(name, entry.key())))
-                .toList();
-        return found.stream()
-                .map(SessionStore::await)
-                .flatMap(Optional::stream)
-                .filter(session -> session.head().user().equals(name))
-                .toList();
+    CompletableFuture<List<StoredSession>> ofUser(String name) {
+        return concord.entries().listAsync(keys.user(name)).thenCompose(entries -> {
+            var found = entries.stream()
+                    .map(entry -> find(keys.idOfUser(name, entry.key())))
+                    .toList();
+            return CompletableFuture.allOf(found.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(done -> found.stream()
+                            .map(CompletableFuture::join)
+                            .flatMap(Optional::stream)
+                            .filter(session -> session.head().user().equals(name))
+                            .toList());
+        });
     }
 
-    private CompletableFuture<Optional<StoredSession>> findAsync(String id) {
+    /** Returns whether the session with this id has got another one a moment ago. */
+    CompletableFuture<Boolean> hasMoved(String id) {
+        return concord.entries()
+                .getAsync(keys.head(id))
+                .thenApply(head -> head.isPresent()
+                        && SessionHead.parse(head.get().value()).state() == SessionHead.State.MOVED);
+    }
+
+    /** Returns the session that has this id; empty if there is none. */
+    CompletableFuture<Optional<StoredSession>> find(String id) {
         if (!SessionKeys.isPossibleId(id)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
@@ -73,7 +80,7 @@ record SessionStore(Concord concord, SessionKeys keys) {
      * @param before the session as it was read, or an unsaved one
      * @return the session with its new revision; empty if it was changed or deleted, or has expired
      */
-    Optional<StoredSession> save(StoredSession before, StoredSession next) {
+    CompletableFuture<Optional<StoredSession>> save(StoredSession before, StoredSession next) {
         var isRenamed = before.isSaved() && !before.id().equals(next.id());
         var isChanged = isRenamed
                 || !before.isSaved()
@@ -93,24 +100,29 @@ record SessionStore(Concord concord, SessionKeys keys) {
         }
         transaction.put(keys.access(next.id()), String.valueOf(next.accessed().toEpochMilli()), next.ttl());
         addUser(transaction, before, next);
-        var committed = transaction.commit();
-        return committed.succeeded()
-                ? Optional.of(next.withRevision(isChanged ? committed.revision() : before.revision()))
-                : Optional.empty();
+        return transaction
+                .commitAsync()
+                .thenApply(committed -> committed.succeeded()
+                        ? Optional.of(next.withRevision(isChanged ? committed.revision() : before.revision()))
+                        : Optional.empty());
     }
 
     private void addAttributes(Transaction transaction, StoredSession before, StoredSession next, boolean isRenamed) {
         next.attributes().forEach((name, value) -> {
             var key = keys.attribute(next.id(), name);
-            if (!isRenamed && before.attributes().get(name) == value) {
+            if (before.isSaved() && !isRenamed && before.attributes().get(name) == value) {
                 transaction.touch(key, next.ttl());
             } else {
                 transaction.put(key, Codec.BYTES, value, next.ttl());
             }
         });
-        before.attributes().keySet().stream()
-                .filter(name -> isRenamed || !next.attributes().containsKey(name))
-                .forEach(name -> transaction.delete(keys.attribute(before.id(), name)));
+        if (isRenamed) {
+            transaction.deleteAll(keys.attribute(before.id(), ""));
+        } else {
+            before.attributes().keySet().stream()
+                    .filter(name -> !next.attributes().containsKey(name))
+                    .forEach(name -> transaction.delete(keys.attribute(before.id(), name)));
+        }
     }
 
     private void addUser(Transaction transaction, StoredSession before, StoredSession next) {
@@ -124,21 +136,17 @@ record SessionStore(Concord concord, SessionKeys keys) {
         }
     }
 
-    void delete(String id) {
-        find(id).ifPresent(session -> {
-            var transaction = concord.transaction().deleteAll(keys.session(id)).delete(keys.access(id));
-            if (!session.head().user().isEmpty()) {
-                transaction.delete(keys.user(session.head().user(), id));
+    CompletableFuture<?> delete(String id) {
+        return find(id).thenCompose(found -> {
+            if (found.isEmpty()) {
+                return CompletableFuture.completedFuture(null);
             }
-            transaction.commit();
+            var transaction = concord.transaction().deleteAll(keys.session(id)).delete(keys.access(id));
+            var user = found.get().head().user();
+            if (!user.isEmpty()) {
+                transaction.delete(keys.user(user, id));
+            }
+            return transaction.commitAsync();
         });
-    }
-
-    private static <T> T await(CompletableFuture<T> future) {
-        try {
-            return future.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
     }
 }

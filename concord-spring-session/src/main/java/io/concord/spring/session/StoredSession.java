@@ -28,6 +28,11 @@ record StoredSession(String id, long revision, SessionHead head, Instant accesse
         return new StoredSession(id, other, head, accessed, attributes);
     }
 
+    StoredSession withUser(String user) {
+        var named = new SessionHead(head.created(), head.interval(), head.state(), user);
+        return new StoredSession(id, revision, named, accessed, attributes);
+    }
+
     /** Returns the time to live of all entries of the session. */
     Ttl ttl() {
         if (head.interval().isNegative()) {

@@ -2,7 +2,6 @@ package io.concord.spring.session;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.session.FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
 
@@ -40,6 +39,7 @@ public abstract class SessionContract {
     private final String prefix = "sessions-" + UUID.randomUUID() + "/";
 
     private final List<AbstractSessionEvent> events = new CopyOnWriteArrayList<>();
+    private final LogLines log = new LogLines();
     private final ConcordSessionRepository repository;
     private final ConcordSessionRepository rival;
 
@@ -63,6 +63,7 @@ public abstract class SessionContract {
 
     @AfterEach
     void close() {
+        log.close();
         rival.destroy();
         concord.entries().deleteAll(prefix);
         concord.close();
@@ -302,13 +303,12 @@ public abstract class SessionContract {
 
     @Test
     void a_class_must_be_allowed_before_an_attribute_can_have_it() {
-        var session = repository.createSession();
-        session.setAttribute("cart", new Cart("book"));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> repository.save(session))
-                .withMessageContaining("the session attribute 'cart' cannot be saved")
-                .withMessageContaining("concord.client.serial-filter=io.concord.spring.session.*")
-                .withMessageContaining("setSerialFilter");
+        assertRefused(
+                "cart",
+                new Cart("book"),
+                "the session attribute 'cart' cannot be saved",
+                "concord.client.serial-filter=io.concord.spring.session.*",
+                "setSerialFilter");
 
         repository.setSerialFilter("io.concord.spring.session.*");
         var allowed = saved("cart", new Cart("book"));
@@ -353,22 +353,38 @@ public abstract class SessionContract {
         for (int depth = 0; depth < 200; depth++) {
             nested = List.of(nested);
         }
-        var session = repository.createSession();
-        session.setAttribute("tree", nested);
 
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> repository.save(session))
-                .withMessageContainingAll("'tree'", "more than 100 objects within each other");
+        assertRefused("tree", nested, "'tree'", "more than 100 objects within each other");
     }
 
     @Test
     void a_value_that_cannot_be_serialized_is_refused_with_its_name() {
-        var session = repository.createSession();
-        session.setAttribute("lock", Map.of("key", new AtomicReference<>(new Object())));
+        assertRefused("lock", Map.of("key", new AtomicReference<>(new Object())), "'lock'", "java.lang.Object");
+    }
 
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> repository.save(session))
-                .withMessageContaining("'lock'")
-                .withMessageContaining("java.lang.Object");
+    @ParameterizedTest
+    @ValueSource(ints = {1_100_000, 9_000_000})
+    void a_value_that_is_too_large_is_refused_with_the_limit(int bytes) {
+        assertRefused("report", new byte[bytes], "'report'", "concord.limits.");
+    }
+
+    @Test
+    void a_name_that_is_too_long_is_refused() {
+        assertRefused("n".repeat(1000), "book", "its name is too long");
+    }
+
+    /** Checks that the attribute is logged once and not stored, and that another one is stored. */
+    private void assertRefused(String name, Object value, String... message) {
+        var session = repository.createSession();
+        session.setAttribute(name, value);
+        session.setAttribute("theme", "dark");
+
+        repository.save(session);
+        repository.save(session);
+
+        assertThat(log.errors()).singleElement().asString().contains(message).doesNotContain(session.getId());
+        assertThat(concord.entries().list(prefix + "by-id/" + session.getId() + "/attributes/"))
+                .hasSize(1);
+        assertThat(found(rival, session.getId()).getAttributeNames()).containsExactly("theme");
     }
 }

@@ -7,28 +7,18 @@ import io.concord.client.UnavailableException;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Handler;
 import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.session.MapSession;
 
 @ConcordTest
 class SessionEventsTest {
-    private final Logger logger = Logger.getLogger(SessionEvents.class.getName());
-    private final Lines log = new Lines();
-
-    SessionEventsTest() {
-        logger.addHandler(log);
-    }
+    private final LogLines log = new LogLines();
 
     @AfterEach
     void stop() {
-        logger.removeHandler(log);
+        log.close();
     }
 
     @Test
@@ -43,29 +33,9 @@ class SessionEventsTest {
             events.ended(new UnavailableException("no server listens", null));
             events.begin();
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> log.levels.contains(Level.INFO));
+            await().atMost(Duration.ofSeconds(30)).until(() -> log.levels().contains(Level.INFO));
 
-            assertThat(log.levels).containsExactly(Level.WARNING, Level.INFO);
-        }
-    }
-
-    /** Collects the levels of the lines. */
-    private static final class Lines extends Handler {
-        private final List<Level> levels = new CopyOnWriteArrayList<>();
-
-        @Override
-        public void publish(LogRecord line) {
-            levels.add(line.getLevel());
-        }
-
-        @Override
-        public void flush() {
-            // Nothing is buffered.
-        }
-
-        @Override
-        public void close() {
-            // Nothing is open.
+            assertThat(log.levels()).containsExactly(Level.WARNING, Level.INFO);
         }
     }
 }
