@@ -13,8 +13,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.spi.ConfigBuilder;
-import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
 
@@ -40,38 +38,16 @@ public final class ConcordConfigSourceProvider implements ConfigSourceProvider {
 
     @Override
     public Iterable<ConfigSource> getConfigSources(ClassLoader application) {
-        if (isQuarkusBuild()) {
+        CachedNames.abortIfSearching();
+        if (Quarkus.isBuilding()) {
             return List.of();
         }
-        var settings = settings(application);
+        var settings = LocalSources.settings(application);
         refuseUnknown(settings);
         return ConfigKey.PREFIX
                 .in(settings)
                 .map(prefix -> List.<ConfigSource>of(source(application, prefix, settings)))
                 .orElse(List.of());
-    }
-
-    /**
-     * Returns whether Quarkus is building the application. It would record the present values in the application, and a build must
-     * not need a cluster.
-     */
-    private static boolean isQuarkusBuild() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("io.quarkus.deployment.")));
-    }
-
-    private static Config settings(ClassLoader application) {
-        var settings = defaultSources(application).build();
-        return QuarkusProfile.of(application, settings)
-                .map(profile -> defaultSources(application).withSources(profile).build())
-                .orElse(settings);
-    }
-
-    private static ConfigBuilder defaultSources(ClassLoader application) {
-        return ConfigProviderResolver.instance()
-                .getBuilder()
-                .forClassLoader(application)
-                .addDefaultSources();
     }
 
     private static void refuseUnknown(Config settings) {
@@ -91,12 +67,24 @@ public final class ConcordConfigSourceProvider implements ConfigSourceProvider {
 
     private static ConcordConfigSource open(ClassLoader application, String prefix, Config settings) {
         int ordinal = ordinal(settings);
+        boolean isOptional = isOptional(settings);
         var config = StoredConfig.open(
                 client(settings),
                 prefix.endsWith("/") ? prefix : prefix + "/",
                 ConfigKey.COPY.in(settings).map(Path::of),
-                isOptional(settings));
-        return new ConcordConfigSource(config, ordinal, () -> forget(application));
+                isOptional);
+        try {
+            var source = new ConcordConfigSource(
+                    config,
+                    new LocalSources(settings, ordinal),
+                    new CachedNames(application, settings),
+                    () -> forget(application));
+            source.begin(isOptional);
+            return source;
+        } catch (RuntimeException e) {
+            config.close();
+            throw e;
+        }
     }
 
     private static boolean isOptional(Config settings) {
@@ -138,10 +126,14 @@ public final class ConcordConfigSourceProvider implements ConfigSourceProvider {
     static Map<String, String> clientSettings(Config settings, Set<String> variables) {
         var found = new HashMap<String, String>();
         for (var name : settings.getPropertyNames()) {
+            // Reading a value expands its expressions, which can fail for an unrelated variable such as FOO='${FOO}:x'.
+            if (!name.startsWith(CLIENT)) {
+                continue;
+            }
             var value = settings.getConfigValue(name);
             boolean isOverridden = value.getSourceOrdinal() <= VARIABLES_ORDINAL
                     && variables(name).anyMatch(variables::contains);
-            if (name.startsWith(CLIENT) && value.getValue() != null && !isOverridden) {
+            if (value.getValue() != null && !isOverridden) {
                 found.put(name, value.getValue());
             }
         }

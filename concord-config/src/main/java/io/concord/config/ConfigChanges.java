@@ -17,7 +17,18 @@ public class ConfigChanges {
     private static final System.Logger LOG = System.getLogger(ConfigChanges.class.getName());
 
     void begin(@Observes Startup startup, Event<ConfigChange> event) {
-        sources().forEach(source -> source.addListener(changes -> changes.forEach(change -> fire(event, change))));
+        var config = ConfigProvider.getConfig();
+        sources().forEach(source -> {
+            source.serve(config);
+            source.addListener(changes -> changes.forEach(change -> fire(event, change)));
+        });
+        if (sources().findAny().isEmpty() && ConfigKey.PREFIX.in(config).isPresent()) {
+            var key = ConfigKey.PREFIX.key();
+            LOG.log(
+                    Level.WARNING,
+                    key + " has no effect in " + config.getConfigValue(key).getSourceName()
+                            + "; set it as a system property, as an environment variable or in a file of the application");
+        }
     }
 
     /** Logs the failure of an observer, so that the observers hear of the other changes. */

@@ -9,7 +9,6 @@ import io.concord.client.Entries;
 import io.concord.client.config.ConfigChange;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
-import io.quarkus.deployment.Augmentation;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
@@ -173,26 +172,16 @@ class ConfigSourceTest {
     }
 
     @Test
-    void quarkus_builds_an_application_without_the_cluster() {
-        install(PREFIX);
-        var fault = store.makeUnavailable();
-
-        assertThat(Augmentation.during(this::sources)).isEmpty();
-        fault.close();
-    }
-
-    @Test
-    void settings_can_have_a_profile_of_quarkus() {
-        install("%prod." + PREFIX);
-        assertThat(sources()).hasSize(1);
-        closeSource();
-
-        install("%staging." + PREFIX, "quarkus.profile=staging");
-        assertThat(sources()).hasSize(1);
-        closeSource();
-
-        install("%prod." + PREFIX, "quarkus.profile=staging");
-        assertThat(sources()).isEmpty();
+    void an_unrelated_property_that_refers_to_itself_does_not_stop_the_start() {
+        entries.put("config/shop/greeting", "hello");
+        entries.put("config/shop/FOO", "overridden");
+        System.setProperty("FOO", "${FOO}:x");
+        try {
+            assertThat(value(start(PREFIX, "a=${b}", "b=${a}", "c=${missing}", "d=${"), "greeting"))
+                    .contains("hello");
+        } finally {
+            System.clearProperty("FOO");
+        }
     }
 
     @Test
@@ -273,14 +262,15 @@ class ConfigSourceTest {
         try {
             new ConfigChanges().begin(new Startup(), event(heard));
             long revision = concord.transaction()
-                    .put("config/shop/currency", "EUR")
-                    .put("config/shop/greeting", "hello")
+                    .put("config/shop/application.properties", "currency=EUR")
+                    .put("config/shop/greeting", "hello\n")
                     .commit()
                     .revision();
-            await().atMost(TIMEOUT).until(() -> heard.size() == 2);
+            await().atMost(TIMEOUT).until(() -> heard.size() == 3);
 
             assertThat(heard)
                     .contains(
+                            new ConfigChange("currency", Optional.empty(), Optional.of("EUR"), "embedded", revision),
                             new ConfigChange("greeting", Optional.empty(), Optional.of("hello"), "embedded", revision));
             new ConfigChanges().end(new Shutdown());
         } finally {

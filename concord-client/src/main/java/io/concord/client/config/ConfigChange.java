@@ -19,7 +19,7 @@ public record ConfigChange(
         String name, Optional<String> oldValue, Optional<String> newValue, String author, long revision) {
 
     /** Returns the changed values in the order of their names. */
-    static List<ConfigChange> between(Map<String, ConfigEntry> before, Map<String, ConfigEntry> after) {
+    public static List<ConfigChange> between(Map<String, ConfigEntry> before, Map<String, ConfigEntry> after) {
         var names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
         return names.stream()

@@ -12,6 +12,9 @@ public interface ConfigListener {
      */
     void changed(List<ConfigChange> changes);
 
+    /** Called when {@link StoredConfig#notText} has changed and no value has. */
+    default void notTextChanged() {}
+
     /** Called when the cluster has become unavailable, so that values can be old, and when it is available again. */
     default void stale(boolean isStale) {}
 }

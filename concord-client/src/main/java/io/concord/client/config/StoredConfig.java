@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -39,8 +40,8 @@ public final class StoredConfig implements AutoCloseable {
     private final List<ConfigListener> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService checks = Executors.newSingleThreadScheduledExecutor(StoredConfig::thread);
     private volatile Map<String, ConfigEntry> entries = Map.of();
-    /** The revisions of the present entries that are not text, by key. */
-    private Map<String, Long> ignored = Map.of();
+    /** The revisions of the present entries that are not text, by name. */
+    private volatile Map<String, Long> ignored = Map.of();
 
     private volatile boolean stale;
     private boolean observed;
@@ -108,6 +109,11 @@ public final class StoredConfig implements AutoCloseable {
         return entries;
     }
 
+    /** Returns the names of the entries that {@link #entries} omits, because their values are not text in UTF-8. */
+    public Set<String> notText() {
+        return ignored.keySet();
+    }
+
     /** Returns the prefix of the entries. */
     public String prefix() {
         return prefix;
@@ -153,20 +159,25 @@ public final class StoredConfig implements AutoCloseable {
                 text(entry)
                         .ifPresentOrElse(
                                 text -> next.put(name, new ConfigEntry(text, entry.revision(), entry.author())),
-                                () -> notText.put(key, entry.revision()));
+                                () -> notText.put(name, entry.revision()));
             }
         });
-        notText.forEach((key, revision) -> {
-            if (!revision.equals(ignored.get(key))) {
-                LOG.log(Level.WARNING, "entry '" + key + "' is ignored, because its value is not text in UTF-8");
+        notText.forEach((name, revision) -> {
+            if (!revision.equals(ignored.get(name))) {
+                LOG.log(
+                        Level.WARNING,
+                        "entry '" + prefix + name + "' is ignored, because its value is not text in UTF-8");
             }
         });
-        ignored = notText;
+        boolean isSameNotText = notText.keySet().equals(notText());
+        ignored = Map.copyOf(notText);
         var changes = ConfigChange.between(entries, next);
         entries = Collections.unmodifiableMap(next);
         save(next);
         if (!changes.isEmpty()) {
             notifyListeners(listener -> listener.changed(changes));
+        } else if (!isSameNotText) {
+            notifyListeners(ConfigListener::notTextChanged);
         }
     }
 

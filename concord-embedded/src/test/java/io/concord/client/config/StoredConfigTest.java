@@ -126,6 +126,7 @@ class StoredConfigTest {
 
         try (var config = open(false)) {
             assertThat(config.entries()).containsOnlyKeys("greeting");
+            assertThat(config.notText()).containsExactly("logo");
         }
     }
 
