@@ -33,28 +33,7 @@ final class CachedNames {
 
     /** Returns the configuration to refresh. Waits while the application builds it, so the caller must hold no lock. */
     Optional<Config> owner() {
-        return isCached ? Optional.ofNullable(served).or(this::search) : Optional.empty();
-    }
-
-    private Optional<Config> search() {
-        try {
-            return Optional.of(ConfigProvider.getConfig(application));
-        } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "the application has registered no Config", e);
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * Throws if the search for the application's configuration is about to create one. That one would keep the application from
-     * registering its own, and could open a closed source again.
-     */
-    static void abortIfSearching() {
-        if (StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(CachedNames.class.getName())
-                        && frame.getMethodName().equals("search")))) {
-            throw new IllegalStateException("a change of an entry creates no Config");
-        }
+        return isCached ? Optional.ofNullable(served).or(() -> RegisteredConfig.find(application)) : Optional.empty();
     }
 
     static void refresh(Config owner) {

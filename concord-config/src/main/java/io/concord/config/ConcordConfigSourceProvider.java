@@ -38,7 +38,7 @@ public final class ConcordConfigSourceProvider implements ConfigSourceProvider {
 
     @Override
     public Iterable<ConfigSource> getConfigSources(ClassLoader application) {
-        CachedNames.abortIfSearching();
+        RegisteredConfig.abortCreation();
         if (Quarkus.isBuilding()) {
             return List.of();
         }

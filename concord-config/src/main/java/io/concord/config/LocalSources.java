@@ -35,6 +35,10 @@ final class LocalSources {
 
     /** Returns a configuration of the local sources alone. */
     static Config settings(ClassLoader application) {
+        return Quarkus.earlyConfig(application).orElseGet(() -> defaultSources(application));
+    }
+
+    private static Config defaultSources(ClassLoader application) {
         var settings = builder(application).build();
         return Quarkus.profile(application, settings)
                 .map(profile -> builder(application).withSources(profile).build())
@@ -45,8 +49,7 @@ final class LocalSources {
         return ConfigProviderResolver.instance()
                 .getBuilder()
                 .forClassLoader(application)
-                .addDefaultSources()
-                .withSources(Quarkus.yamlFiles(application).toArray(ConfigSource[]::new));
+                .addDefaultSources();
     }
 
     /** Returns the ordinal of the entries. */

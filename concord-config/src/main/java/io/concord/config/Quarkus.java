@@ -1,18 +1,19 @@
 package io.concord.config;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
-import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of its configuration that Quarkus does not offer through MicroProfile Config. Other frameworks lack these classes. */
 final class Quarkus {
     private static final String LAUNCH_MODE = "io.quarkus.runtime.LaunchMode";
-    private static final String YAML_LOADER = "io.smallrye.config.source.yaml.YamlConfigSourceLoader$";
+
+    /** The packages in which Quarkus builds an application or prepares its tests, each with a configuration of its own. */
+    private static final List<String> BUILD =
+            List.of("io.quarkus.deployment.", "io.quarkus.test.config.", "io.quarkus.test.junit.classloading.");
 
     private Quarkus() {}
 
@@ -22,31 +23,25 @@ final class Quarkus {
      */
     static boolean isBuilding() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("io.quarkus.deployment.")));
+                .walk(frames -> frames.anyMatch(frame -> BUILD.stream().anyMatch(frame.getClassName()::startsWith)));
     }
 
-    /** Returns the sources for the application's own {@code application.yaml}, if it has {@code quarkus-config-yaml}. */
-    static List<ConfigSource> yamlFiles(ClassLoader application) {
-        var sources = new ArrayList<ConfigSource>();
+    /**
+     * Returns the configuration of the first phase of the start, which lacks this source. Unlike the default sources, it has {@code
+     * application.yaml}, the profile of a test, and the profile of the build.
+     */
+    static Optional<Config> earlyConfig(ClassLoader application) {
         try {
             Class.forName(LAUNCH_MODE, false, application);
-            for (var place : List.of("InFileSystem", "InClassPath")) {
-                Class.forName(YAML_LOADER + place, true, application)
-                        .asSubclass(ConfigSourceProvider.class)
-                        .getConstructor()
-                        .newInstance()
-                        .getConfigSources(application)
-                        .forEach(sources::add);
-            }
-            return sources;
-        } catch (ReflectiveOperationException e) {
-            return List.of();
+            return RegisteredConfig.find(application);
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
         }
     }
 
     /**
-     * Returns a source with the active profile: {@code quarkus.profile}, or else {@code prod}, {@code dev} or {@code test}. Without it,
-     * settings such as {@code %prod.concord.client.endpoints} would have no effect.
+     * Returns a source with the active profile: {@code quarkus.profile}, or else {@code prod}, {@code dev} or {@code test}. It is for code
+     * that runs outside the application and so has no {@link #earlyConfig}.
      */
     static Optional<ConfigSource> profile(ClassLoader application, Config settings) {
         try {

@@ -42,8 +42,8 @@ final class YamlText {
             }
         } catch (MarkedYAMLException e) {
             var mark = e.getProblemMark();
-            throw new IllegalArgumentException(
-                    "the YAML has a mistake in line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1));
+            throw new IllegalArgumentException("the YAML has a mistake in line " + (mark.getLine() + 1) + ", column "
+                    + (mark.getColumn() + 1) + (text.contains("\n\t") ? "; indent with spaces, not with tabs" : ""));
         } catch (YAMLException | NumberFormatException | ClassCastException e) {
             throw new IllegalArgumentException(
                     "the YAML has a control character, a wrong tag, or too many aliases or levels");

@@ -39,6 +39,13 @@ class ConfigFileTest {
         assertThat(read("application.yaml", "country: NO\non: off")).isEqualTo(Map.of("country", "NO", "on", "off"));
     }
 
+    @Test
+    void an_indentation_with_tabs_is_named() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> read("application.yaml", "shop:\n\tcurrency: EUR"))
+                .withMessageContainingAll("line 2", "tabs");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             application.yaml           | password=s3cret                        | 'name: value'

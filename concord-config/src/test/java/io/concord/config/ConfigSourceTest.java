@@ -280,9 +280,10 @@ class ConfigSourceTest {
 
     /** Returns an event of CDI that collects what is fired, and then fails as an observer can. */
     @SuppressWarnings("unchecked")
-    private static Event<ConfigChange> event(List<Object> heard) {
+    private Event<ConfigChange> event(List<Object> heard) {
         return (Event<ConfigChange>) Proxy.newProxyInstance(
                 Event.class.getClassLoader(), new Class<?>[] {Event.class}, (proxy, method, arguments) -> {
+                    assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(application);
                     heard.add(arguments[0]);
                     throw new AssertionError("the observer fails");
                 });

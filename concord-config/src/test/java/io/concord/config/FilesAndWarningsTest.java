@@ -10,11 +10,15 @@ import io.concord.client.Entries;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
+import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +155,38 @@ class FilesAndWarningsTest {
         } finally {
             fault.close();
         }
+    }
+
+    @Test
+    void without_a_parser_for_yaml_the_log_names_the_entry_and_the_dependency() throws Exception {
+        entries.put(PREFIX + "application.yaml", "currency: EUR");
+        entries.put(PREFIX + "application.properties", "country=DE");
+        var module = ConfigFile.class.getProtectionDomain().getCodeSource().getLocation();
+
+        try (var files = Application.install(store, directory);
+                var loader = new URLClassLoader(new URL[] {module}, withoutYaml(files))) {
+            var provider = ServiceLoader.load(ConfigSourceProvider.class, loader)
+                    .iterator()
+                    .next();
+            var source = provider.getConfigSources(loader).iterator().next();
+            ((AutoCloseable) source).close();
+
+            assertThat(source.getProperties()).containsEntry("country", "DE").doesNotContainKey("currency");
+        }
+        assertThat(warnings).singleElement().asString().contains("config/shop/application.yaml", "org.yaml:snakeyaml");
+    }
+
+    /** Also hides this module, so that a child loads it again and finds no SnakeYAML. */
+    private static ClassLoader withoutYaml(ClassLoader parent) {
+        return new ClassLoader(parent) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (name.startsWith("org.yaml.") || name.startsWith("io.concord.config.")) {
+                    throw new ClassNotFoundException(name);
+                }
+                return super.loadClass(name, resolve);
+            }
+        };
     }
 
     @Test

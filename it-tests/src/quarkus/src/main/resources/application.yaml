@@ -1,0 +1,8 @@
+"%prod":
+  concord:
+    config:
+      copy: copies
+"%staging":
+  concord:
+    config:
+      prefix: config/staging/
