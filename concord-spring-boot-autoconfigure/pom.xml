@@ -101,6 +101,12 @@
       <artifactId>concord-embedded</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Every starter of Spring Boot brings it. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Reads the configuration metadata in a test. -->
     <dependency>
       <groupId>org.eclipse.parsson</groupId>
@@ -128,10 +134,9 @@
             <id>spring-boot-3</id>
             <phase>test</phase>
             <configuration>
-              <!-- These tests name classes of Spring Boot 4. -->
+              <!-- This test names classes of Spring Boot 4. -->
               <excludes>
                 <exclude>ActuatorTest</exclude>
-                <exclude>ConfigImportTest</exclude>
               </excludes>
               <additionalClasspathDependencies>
                 <dependency>
@@ -167,24 +172,53 @@
               </additionalClasspathDependencies>
             </configuration>
           </execution>
+          <!-- This version resets a bean to its Java defaults before it binds it again. -->
+          <execution>
+            <id>spring-cloud-5.0.3</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <reportNameSuffix>spring-cloud-5.0.3</reportNameSuffix>
+              <includes>
+                <include>ConfigBeansTest</include>
+              </includes>
+              <classpathDependencyExcludes>
+                <exclude>org.springframework.cloud</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-context</artifactId>
+                  <version>5.0.3</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>org.springframework.boot</groupId>
-              <artifactId>spring-boot-configuration-processor</artifactId>
-              <version>${spring-boot.version}</version>
-            </path>
-            <path>
-              <groupId>org.springframework.boot</groupId>
-              <artifactId>spring-boot-autoconfigure-processor</artifactId>
-              <version>${spring-boot.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
+        <executions>
+          <!-- Not for the tests, in which several beans have the same prefix. -->
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-configuration-processor</artifactId>
+                  <version>${spring-boot.version}</version>
+                </path>
+                <path>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-autoconfigure-processor</artifactId>
+                  <version>${spring-boot.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

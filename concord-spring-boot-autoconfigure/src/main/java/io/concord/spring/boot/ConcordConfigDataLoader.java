@@ -1,6 +1,5 @@
 package io.concord.spring.boot;
 
-import java.util.ArrayList;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigData.Option;
 import org.springframework.boot.context.config.ConfigData.Options;
@@ -13,10 +12,7 @@ final class ConcordConfigDataLoader implements ConfigDataLoader<ConfigImport> {
 
     @Override
     public ConfigData load(ConfigDataLoaderContext context, ConfigImport resource) {
-        var config = ImportedConfigs.of(context.getBootstrapContext()).open(resource);
-        var sources = new ArrayList<ConcordPropertySource>();
-        sources.add(new ConcordPropertySource(config, ""));
-        resource.profiles().forEach(profile -> sources.add(new ConcordPropertySource(config, "%" + profile + ".")));
+        var sources = ConfigBootstrap.imports(context).open(resource);
         return new ConfigData(
                 sources, source -> source.equals(sources.get(0)) ? OF_ALL : OF_ALL.with(Option.PROFILE_SPECIFIC));
     }

@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.config.ConfigDataLocation;
 import org.springframework.boot.context.config.ConfigDataLocationResolver;
 import org.springframework.boot.context.config.ConfigDataLocationResolverContext;
@@ -14,6 +16,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.StandardEnvironment;
 
 /**
  * Resolves {@code concord:config/shop/} to the entries below this prefix, and {@code concord:} to those below {@code config/} with
@@ -41,10 +44,16 @@ final class ConcordConfigDataLocationResolver implements ConfigDataLocationResol
                 .copy();
         return List.of(new ConfigImport(
                 prefix.isEmpty() ? prefixOfApplication(binder, location) : withSlash(prefix),
-                profiles.getAccepted(),
+                new ConfigImport.Activation(profiles.getAccepted(), platform(binder)),
                 location.isOptional(),
                 client(binder),
                 Optional.ofNullable(copy).map(Path::of)));
+    }
+
+    private static CloudPlatform platform(Binder binder) {
+        return binder.bind("spring.main.cloud-platform", CloudPlatform.class)
+                .orElseGet(() -> Objects.requireNonNullElse(
+                        CloudPlatform.getActive(new StandardEnvironment()), CloudPlatform.NONE));
     }
 
     private static String withSlash(String prefix) {

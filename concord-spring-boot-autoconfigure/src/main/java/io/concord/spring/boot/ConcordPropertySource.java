@@ -1,35 +1,35 @@
 package io.concord.spring.boot;
 
-import io.concord.client.config.ConfigEntry;
-import io.concord.client.config.StoredConfig;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.origin.Origin;
+import org.springframework.boot.origin.OriginLookup;
 import org.springframework.core.env.EnumerablePropertySource;
 
-/** Makes entries available as properties, which change with the entries. */
-final class ConcordPropertySource extends EnumerablePropertySource<StoredConfig> {
-    private static final String OF_PROFILE = "%";
-
-    private final String profile;
-
-    /** @param profile prefix of the entries, such as {@code %dev.}; empty for the entries that belong to no profile */
-    ConcordPropertySource(StoredConfig config, String profile) {
-        super("concord:" + config.prefix() + profile, config);
-        this.profile = profile;
+/** Shows the application one source of the present {@link ConfigState}. */
+final class ConcordPropertySource extends EnumerablePropertySource<ImportedConfigs> implements OriginLookup<String> {
+    ConcordPropertySource(String name, ImportedConfigs configs) {
+        super(name, configs);
     }
 
     @Override
     public String[] getPropertyNames() {
-        return getSource().entries().keySet().stream()
-                .filter(name -> profile.isEmpty() ? !name.startsWith(OF_PROFILE) : name.startsWith(profile))
-                .map(name -> name.substring(profile.length()))
-                .toArray(String[]::new);
+        return getSource().source(getName()).getPropertyNames();
     }
 
     @Override
     public @Nullable Object getProperty(String name) {
-        return Optional.ofNullable(getSource().entries().get(profile + name))
-                .map(ConfigEntry::value)
-                .orElse(null);
+        // First, so that a commit either sees the read or is seen by it.
+        getSource().noteRead(name);
+        return getSource().source(getName()).getProperty(name);
+    }
+
+    @Override
+    public boolean containsProperty(String name) {
+        return getProperty(name) != null;
+    }
+
+    @Override
+    public @Nullable Origin getOrigin(String name) {
+        return OriginLookup.getOrigin(getSource().source(getName()), name);
     }
 }

@@ -6,24 +6,28 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.config.ConfigDataResource;
 
 /** The entries that {@code spring.config.import=concord:} names. */
 final class ConfigImport extends ConfigDataResource {
     private final String prefix;
-    private final List<String> profiles;
+    private final Activation activation;
     private final boolean canBeMissing;
     private final Properties client;
     private final Optional<Path> copies;
+
+    /** The facts that select entries and the documents of a file. */
+    record Activation(List<String> profiles, CloudPlatform platform) {}
 
     /**
      * @param canBeMissing whether the application starts without the entries
      * @param client the settings of the client
      * @param copies the directory for the last copy
      */
-    ConfigImport(String prefix, List<String> profiles, boolean canBeMissing, Properties client, Optional<Path> copies) {
+    ConfigImport(String prefix, Activation activation, boolean canBeMissing, Properties client, Optional<Path> copies) {
         this.prefix = prefix;
-        this.profiles = profiles;
+        this.activation = activation;
         this.canBeMissing = canBeMissing;
         this.client = client;
         this.copies = copies;
@@ -35,7 +39,15 @@ final class ConfigImport extends ConfigDataResource {
 
     /** Returns the active profiles. The later ones override the earlier ones. */
     List<String> profiles() {
-        return profiles;
+        return activation.profiles();
+    }
+
+    CloudPlatform platform() {
+        return activation.platform();
+    }
+
+    boolean canBeMissing() {
+        return canBeMissing;
     }
 
     StoredConfig open() {
@@ -46,7 +58,7 @@ final class ConfigImport extends ConfigDataResource {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ConfigImport that && prefix.equals(that.prefix) && profiles.equals(that.profiles);
+        return other instanceof ConfigImport that && prefix.equals(that.prefix) && activation.equals(that.activation);
     }
 
     @Override

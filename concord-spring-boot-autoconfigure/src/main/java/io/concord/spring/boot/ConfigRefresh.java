@@ -1,54 +1,147 @@
 package io.concord.spring.boot;
 
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.boot.origin.Origin;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.validation.FieldError;
 
 /**
- * Passes changed properties on to the beans, as a refresh of Spring Cloud Context does: it binds {@code @ConfigurationProperties}
- * again, and recreates the beans with {@code @RefreshScope}.
+ * Passes a commit on to the beans that use it: it binds {@code @ConfigurationProperties} again, and recreates beans with {@code
+ * @RefreshScope}. It publishes the same events as a refresh of Spring Cloud Context.
  */
-record ConfigRefresh(
-        ApplicationContext context,
-        ObjectProvider<ConfigurationPropertiesRebinder> rebinder,
-        ObjectProvider<RefreshScope> scope)
-        implements Consumer<Set<String>> {
+final class ConfigRefresh implements SmartInitializingSingleton, ApplicationListener<EnvironmentChangeEvent>, Ordered {
     private static final System.Logger LOG = System.getLogger(ConfigRefresh.class.getName());
 
-    @Override
-    public void accept(Set<String> names) {
-        try {
-            context.publishEvent(new EnvironmentChangeEvent(context, names));
-        } catch (RuntimeException e) {
-            // The rebinder has stopped at the first bean that does not accept its values.
-            var beans = rebinder.getIfAvailable();
-            if (beans == null
-                    || beans.getBeanNames().stream()
-                                    .filter(bean -> !rebind(beans, bean))
-                                    .count()
-                            == 0) {
-                LOG.log(Level.WARNING, "a listener of the application failed after a change of " + names, e);
-            }
+    private final ApplicationContext context;
+    private final ImportedConfigs configs;
+    private final ConfigUsers users;
+
+    /** The event after a commit, for which the beans are already bound. */
+    static final class Commit extends EnvironmentChangeEvent {
+        private static final long serialVersionUID = 1;
+
+        Commit(ApplicationContext context, Set<String> names) {
+            super(context, names);
         }
-        scope.ifAvailable(RefreshScope::refreshAll);
     }
 
-    /** Returns whether the bean accepts its values. */
-    private static boolean rebind(ConfigurationPropertiesRebinder beans, String bean) {
-        try {
-            beans.rebind(bean);
-            return true;
-        } catch (RuntimeException e) {
+    ConfigRefresh(ApplicationContext context, ImportedConfigs configs, ConfigUsers users) {
+        this.context = context;
+        this.configs = configs;
+        this.users = users;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        configs.follow(this::refresh);
+    }
+
+    @Override
+    public void onApplicationEvent(EnvironmentChangeEvent event) {
+        if (!(event instanceof Commit)) {
+            configs.afterRefresh();
+        }
+    }
+
+    /** Runs before the rebinder. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    private void refresh(Set<String> names) {
+        var beans = users.of(names);
+        beans.stream().filter(bean -> !users.isRefreshScoped(bean)).forEach(bean -> rebind(bean, names));
+        publish(new Commit(context, names), names);
+        context.getBeanProvider(RefreshScope.class).ifUnique(scope -> {
+            recreate(scope, beans.stream().filter(users::isRefreshScoped).toList());
+            publish(new RefreshScopeRefreshedEvent(), names);
+        });
+    }
+
+    private void rebind(String bean, Set<String> names) {
+        var own = context.getBeanProvider(ConfigBeans.class).getIfUnique();
+        if (own != null && own.isImmutable(bean)) {
             LOG.log(
                     Level.WARNING,
-                    "bean '" + bean + "' keeps its old values, because one of the new ones is invalid",
-                    e);
+                    "bean '" + bean + "' keeps its old values after a change of " + names
+                            + " until the next start, because it is immutable");
+            return;
+        }
+        context.getBeanProvider(ConfigurationPropertiesRebinder.class)
+                .ifUnique(rebinder -> attempt(
+                        bean, "keeps its old values", () -> users.rebinding(bean, () -> rebinder.rebind(bean))));
+    }
+
+    private void recreate(RefreshScope scope, List<String> beans) {
+        var accepting = beans.stream()
+                .filter(bean -> attempt(bean, "keeps its old values", () -> tryOut(bean)))
+                .toList();
+        accepting.forEach(bean -> attempt(bean, "cannot be destroyed", () -> dispose(scope, bean)));
+        // Now instead of with the next call, which could read one value before the next commit and one after it.
+        accepting.forEach(bean -> attempt(bean, "fails with each call", () -> context.getBean(bean)));
+    }
+
+    private void tryOut(String bean) {
+        context.getBeanProvider(ConfigBeans.class).ifUnique(own -> users.rebinding(bean, () -> own.tryOut(bean)));
+    }
+
+    private static void dispose(RefreshScope scope, String bean) {
+        if (ScopedProxyUtils.isScopedTarget(bean)) {
+            scope.refresh(bean);
+        } else {
+            // The scope finds a single bean only by the name that it has behind a proxy.
+            scope.refreshAll();
+        }
+    }
+
+    private void publish(Object event, Set<String> names) {
+        try {
+            context.publishEvent(event);
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "a listener of the application failed after a change of " + names, e);
+        }
+    }
+
+    /** Returns whether a step succeeds. One bean that refuses its values does not affect the others. */
+    private static boolean attempt(String bean, String consequence, Runnable step) {
+        try {
+            step.run();
+            return true;
+        } catch (RuntimeException e) {
+            var line = "bean '" + bean + "' " + consequence;
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof BindException binding) {
+                    LOG.log(Level.WARNING, line + ", because a new value is invalid: " + withoutValues(binding));
+                    return false;
+                }
+            }
+            LOG.log(Level.WARNING, line, e);
             return false;
         }
+    }
+
+    private static String withoutValues(BindException failure) {
+        if (failure.getCause() instanceof BindValidationException invalid) {
+            return invalid.getValidationErrors().getAllErrors().stream()
+                    .map(error -> error.getObjectName() + (error instanceof FieldError one ? "." + one.getField() : "")
+                            + " " + error.getDefaultMessage())
+                    .toList()
+                    .toString();
+        }
+        var origin = Origin.from(failure.getProperty());
+        return failure.getMessage() + (origin == null ? "" : ", from " + origin);
     }
 }

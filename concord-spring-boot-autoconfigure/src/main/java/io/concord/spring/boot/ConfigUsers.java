@@ -1,0 +1,179 @@
+package io.concord.spring.boot;
+
+import java.lang.reflect.Executable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds the beans that use a property: singletons with {@code @ConfigurationProperties}, and beans with {@code @RefreshScope}. It
+ * records the names that are looked up while such a bean is created, which include those in placeholders and those without a value.
+ */
+final class ConfigUsers implements InstantiationAwareBeanPostProcessor, PriorityOrdered {
+    private final ConfigurableApplicationContext context;
+    private final ConfigurableListableBeanFactory beans;
+    /** Spring announces only the first creation of a bean, so beans with {@code @RefreshScope} stay in here. */
+    private final Set<String> watched = ConcurrentHashMap.newKeySet();
+
+    private final Map<String, Set<String>> reads = new ConcurrentHashMap<>();
+    /** The binder looks up the prefix of a bean, but the bean uses only its own properties below it. */
+    private final Map<String, String> prefixes = new ConcurrentHashMap<>();
+    /** Beans with {@code @RefreshScope} that can get other beans without Spring noting a dependency. */
+    private final Set<String> withLookups = ConcurrentHashMap.newKeySet();
+
+    // Justification: the value belongs to one application context, and is removed after use.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<String> rebound = new ThreadLocal<>();
+
+    ConfigUsers(ConfigurableApplicationContext context) {
+        this.context = context;
+        beans = context.getBeanFactory();
+    }
+
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE - 1;
+    }
+
+    @Override
+    public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String bean) {
+        if (beans.containsBeanDefinition(bean) && (definition(bean).isSingleton() || isRefreshScoped(bean))) {
+            watched.add(bean);
+        }
+        return null;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object instance, String bean) {
+        if (!watched.contains(bean)) {
+            return instance;
+        }
+        var properties = ConfigurationPropertiesBean.get(context, instance, bean);
+        if (properties != null && !(instance instanceof Map)) {
+            prefixes.put(bean, properties.getAnnotation().prefix());
+        }
+        if (!isRefreshScoped(bean)) {
+            watched.remove(bean);
+        } else if (looksUpBeans(instance, bean)) {
+            withLookups.add(bean);
+        }
+        if (properties != null || isRefreshScoped(bean)) {
+            readsOf(bean);
+        } else {
+            reads.remove(bean);
+        }
+        return instance;
+    }
+
+    private boolean looksUpBeans(Object instance, String bean) {
+        var type = ClassUtils.getUserClass(instance);
+        var creators = new ArrayList<Executable>(List.of(type.getDeclaredConstructors()));
+        if (definition(bean).getResolvedFactoryMethod() != null) {
+            creators.add(definition(bean).getResolvedFactoryMethod());
+        }
+        var types = new ArrayList<Class<?>>();
+        creators.forEach(creator -> types.addAll(Arrays.asList(creator.getParameterTypes())));
+        ReflectionUtils.doWithFields(type, field -> types.add(field.getType()));
+        return types.stream()
+                .anyMatch(one -> ObjectFactory.class.isAssignableFrom(one)
+                        || BeanFactory.class.isAssignableFrom(one)
+                        || one.getName().equals("jakarta.inject.Provider"));
+    }
+
+    boolean isRefreshScoped(String bean) {
+        return "refresh".equals(definition(bean).getScope());
+    }
+
+    private RootBeanDefinition definition(String bean) {
+        return (RootBeanDefinition) beans.getMergedBeanDefinition(bean);
+    }
+
+    private Set<String> readsOf(String bean) {
+        return reads.computeIfAbsent(bean, first -> ConcurrentHashMap.newKeySet());
+    }
+
+    void noteRead(String property) {
+        var current = rebound.get();
+        if (current != null && reads.containsKey(current)) {
+            readsOf(current).add(property);
+        }
+        for (var bean : watched) {
+            if (beans.isCurrentlyInCreation(bean)) {
+                readsOf(bean).add(property);
+            }
+        }
+    }
+
+    /** Records the names that are looked up while an existing bean is bound again. */
+    void rebinding(String bean, Runnable binding) {
+        rebound.set(bean);
+        try {
+            binding.run();
+        } finally {
+            rebound.remove();
+        }
+    }
+
+    /** Returns the beans that use one of the properties, also through other beans. Each comes after its dependencies. */
+    Set<String> of(Set<String> properties) {
+        var search = new Search(new HashSet<>(), new HashMap<>(), new LinkedHashSet<>());
+        for (var property : properties) {
+            // A map or a list uses all names below its own.
+            var name = ConfigurationPropertyName.adapt(property, '.');
+            search.names.add(name);
+            for (; !name.isEmpty(); name = name.getParent()) {
+                search.names.add(name);
+            }
+        }
+        reads.keySet().forEach(bean -> uses(bean, search));
+        if (!search.users.isEmpty()) {
+            withLookups.forEach(bean -> search.answers.put(bean, true));
+            search.users.addAll(withLookups);
+            search.answers.values().removeIf(answer -> !answer);
+            reads.keySet().forEach(bean -> uses(bean, search));
+        }
+        return search.users;
+    }
+
+    private record Search(Set<ConfigurationPropertyName> names, Map<String, Boolean> answers, Set<String> users) {}
+
+    private boolean uses(String bean, Search search) {
+        var known = search.answers.putIfAbsent(bean, false);
+        if (known != null) {
+            return known;
+        }
+        boolean uses = reads.getOrDefault(bean, Set.of()).stream()
+                .filter(name -> !name.equals(prefixes.get(bean)))
+                .anyMatch(name -> search.names.contains(ConfigurationPropertyName.adapt(name, '.')));
+        for (var dependency : beans.getDependenciesForBean(bean)) {
+            uses |= uses(dependency, search);
+        }
+        if (reads.containsKey(ScopedProxyUtils.getTargetBeanName(bean))) {
+            uses |= uses(ScopedProxyUtils.getTargetBeanName(bean), search);
+        }
+        search.answers.put(bean, uses);
+        if (uses && reads.containsKey(bean)) {
+            search.users.add(bean);
+        }
+        return uses;
+    }
+}
