@@ -22,10 +22,6 @@
       <artifactId>sdk</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.eclipse.parsson</groupId>
-      <artifactId>parsson</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-embedded</artifactId>
       <scope>test</scope>

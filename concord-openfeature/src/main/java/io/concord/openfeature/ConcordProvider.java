@@ -13,9 +13,11 @@ import io.concord.client.ConcordBuilder;
 import io.concord.client.config.ConfigChange;
 import io.concord.client.config.ConfigListener;
 import io.concord.client.config.StoredConfig;
+import io.concord.openfeature.evaluator.SharedRules;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -114,10 +116,10 @@ public final class ConcordProvider extends EventProvider {
 
     /** Reads the entries within the lock, so that the last call sets the newest flags. Logs new problems. */
     private synchronized Flags update(StoredConfig from) {
-        var read = Flags.of(from.entries());
-        var known = flags == null ? List.<String>of() : flags.problems().values();
-        read.problems().values().stream()
-                .filter(problem -> !known.contains(problem))
+        var last = Objects.requireNonNullElse(flags, Flags.NONE);
+        var read = last.next(from.entries());
+        read.problems().stream()
+                .filter(problem -> !last.problems().contains(problem))
                 .forEach(problem -> LOG.log(Level.WARNING, problem));
         flags = read;
         return read;
@@ -138,8 +140,8 @@ public final class ConcordProvider extends EventProvider {
             // Any flag can refer to the shared rules.
             emitProviderConfigurationChanged(ProviderEventDetails.builder()
                     .flagsChanged(
-                            keys.contains(Flags.SHARED_RULES)
-                                    ? List.copyOf(read.valid().keySet())
+                            keys.contains(SharedRules.KEY)
+                                    ? List.copyOf(read.byKey().keySet())
                                     : keys)
                     .build());
         }
@@ -162,31 +164,36 @@ public final class ConcordProvider extends EventProvider {
 
     @Override
     public ProviderEvaluation<Boolean> getBooleanEvaluation(String key, Boolean given, EvaluationContext context) {
-        return evaluate(key, given, context, Value::asBoolean);
+        return evaluate(key, given, context, Variant::asBoolean);
     }
 
     @Override
     public ProviderEvaluation<String> getStringEvaluation(String key, String given, EvaluationContext context) {
-        return evaluate(key, given, context, Value::asString);
+        return evaluate(key, given, context, Variant::asString);
     }
 
     @Override
     public ProviderEvaluation<Integer> getIntegerEvaluation(String key, Integer given, EvaluationContext context) {
-        return evaluate(key, given, context, Value::asInteger);
+        return evaluate(key, given, context, Variant::asInteger);
+    }
+
+    @Override
+    public ProviderEvaluation<Long> getLongEvaluation(String key, Long given, EvaluationContext context) {
+        return evaluate(key, given, context, Variant::asLong);
     }
 
     @Override
     public ProviderEvaluation<Double> getDoubleEvaluation(String key, Double given, EvaluationContext context) {
-        return evaluate(key, given, context, Value::asDouble);
+        return evaluate(key, given, context, Variant::asDouble);
     }
 
     @Override
     public ProviderEvaluation<Value> getObjectEvaluation(String key, Value given, EvaluationContext context) {
-        return evaluate(key, given, context, value -> value);
+        return evaluate(key, given, context, Variant::value);
     }
 
     private <T> ProviderEvaluation<T> evaluate(
-            String key, T given, EvaluationContext context, Function<Value, @Nullable T> type) {
+            String key, T given, EvaluationContext context, Function<Variant, @Nullable T> type) {
         var read = flags;
         return read == null
                 ? Flags.failed(

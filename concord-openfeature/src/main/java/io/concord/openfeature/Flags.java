@@ -2,68 +2,102 @@ package io.concord.openfeature;
 
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.EvaluationContext;
+import dev.openfeature.sdk.ImmutableMetadata;
 import dev.openfeature.sdk.ProviderEvaluation;
 import dev.openfeature.sdk.Reason;
-import dev.openfeature.sdk.Value;
 import io.concord.client.config.ConfigEntry;
+import io.concord.openfeature.evaluator.Document;
+import io.concord.openfeature.evaluator.Evaluation;
+import io.concord.openfeature.evaluator.Flag;
+import io.concord.openfeature.evaluator.FlagSet;
+import io.concord.openfeature.evaluator.Mistake;
+import io.concord.openfeature.evaluator.SharedRules;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The compiled flags as of one revision.
  *
- * @param problems an error message for each invalid flag, and for invalid shared rules, by key
+ * @param problems a message for each entry that has mistakes
  */
-record Flags(Map<String, Flag> valid, Map<String, String> problems) {
-    /** The key of the rules that flags share. */
-    static final String SHARED_RULES = "$evaluators";
+record Flags(Map<String, Served> byKey, List<String> problems) {
+    static final Flags NONE = new Flags(Map.of(), List.of());
 
-    static Flags of(Map<String, ConfigEntry> entries) {
-        var flags = new Flags(new HashMap<>(), new HashMap<>());
-        var rules = new RuleCompiler(flags.sharedRules(entries.get(SHARED_RULES)));
-        entries.forEach((key, entry) -> {
-            if (!key.equals(SHARED_RULES)) {
-                flags.add(key, entry.value(), rules);
-            }
+    /** A flag with its values in the types of the SDK. */
+    record Served(Flag flag, Map<String, Variant> variants, ImmutableMetadata metadata) {
+        static Served of(Flag flag) {
+            var variants = new HashMap<String, Variant>();
+            flag.variants().forEach((name, value) -> variants.put(name, Variant.of(value)));
+            return new Served(flag, variants, SdkValues.metadata(flag.json().get(Flag.METADATA)));
+        }
+    }
+
+    /** Returns the flags of these entries. A flag that has become invalid keeps its last valid definition. */
+    Flags next(Map<String, ConfigEntry> entries) {
+        var documents = new HashMap<String, Document>();
+        entries.forEach((key, entry) -> documents.put(key, Document.ofJson(entry.value())));
+        var read = FlagSet.of(documents);
+        var next = new Flags(new HashMap<>(), new ArrayList<>());
+        next.report(
+                "the shared rules in '" + SharedRules.KEY + "' have mistakes",
+                read.shared().mistakes());
+        read.flags().forEach((key, flag) -> {
+            var last = byKey.get(key);
+            boolean keepsLast = !flag.isValid() && last != null && last.flag().isValid();
+            next.byKey.put(key, keepsLast && last != null ? last : Served.of(flag));
+            next.report("flag '" + key + "' " + effect(flag, keepsLast), flag.mistakes());
         });
-        return flags;
+        return next;
     }
 
-    private void add(String key, String json, RuleCompiler rules) {
-        try {
-            valid.put(key, Flag.of(key, PlainJson.parse(json), rules));
-        } catch (RuntimeException e) {
-            // Parsson refuses JSON with too many levels with a plain RuntimeException.
-            var problem = "flag '" + key + "' is invalid: " + e.getMessage();
-            problems.put(key, problem);
+    private static String effect(Flag flag, boolean keepsLast) {
+        if (flag.isValid()) {
+            return "has mistakes, so callers may get another variant than intended";
+        }
+        return keepsLast
+                ? "is invalid, so this application keeps its last valid definition until it restarts"
+                : "is invalid, so callers get their default values";
+    }
+
+    private void report(String effect, List<Mistake> mistakes) {
+        if (!mistakes.isEmpty()) {
+            var causes = mistakes.stream().map(Mistake::toString).collect(Collectors.joining(". "));
+            problems.add((effect + ": " + causes).replaceAll("\\p{Cntrl}", "?"));
         }
     }
 
-    private Map<String, @Nullable Object> sharedRules(@Nullable ConfigEntry entry) {
-        var shared = new HashMap<String, @Nullable Object>();
-        try {
-            if (entry != null && PlainJson.parse(entry.value()) instanceof Map<?, ?> rules) {
-                rules.forEach((name, rule) -> shared.put(name.toString(), rule));
-            }
-        } catch (RuntimeException e) {
-            problems.put(SHARED_RULES, "the shared rules in '" + SHARED_RULES + "' are invalid: " + e.getMessage());
-        }
-        return shared;
-    }
-
-    /** Evaluates a flag, see {@link Flag#evaluate}. */
+    /**
+     * Evaluates a flag.
+     *
+     * @param given the default value of the caller
+     * @param type returns the value as the caller wants it; null if it has another type or does not fit
+     */
     <T> ProviderEvaluation<T> evaluate(
-            String key, T given, EvaluationContext context, Function<Value, @Nullable T> type) {
-        var flag = valid.get(key);
-        if (flag != null) {
-            return flag.evaluate(given, context, type);
+            String key, T given, @Nullable EvaluationContext context, Function<Variant, @Nullable T> type) {
+        var served = byKey.get(key);
+        if (served == null) {
+            return failed(given, ErrorCode.FLAG_NOT_FOUND, "there is no flag '" + key + "'");
         }
-        var problem = problems.get(key);
-        return problem == null
-                ? failed(given, ErrorCode.FLAG_NOT_FOUND, "there is no flag '" + key + "'")
-                : failed(given, ErrorCode.PARSE_ERROR, problem);
+        var result = served.flag().evaluate(SdkValues.attributes(context));
+        var reason = result.reason().name();
+        if (result.reason() == Evaluation.Reason.ERROR) {
+            var code = served.flag().isValid() ? ErrorCode.GENERAL : ErrorCode.PARSE_ERROR;
+            return new ProviderEvaluation<>(given, null, reason, code, result.error(), served.metadata());
+        }
+        var variant = served.variants().get(result.variant());
+        var value = variant == null ? given : type.apply(variant);
+        if (variant != null && value == null) {
+            var problem = "flag '" + key + "': the variant '" + result.variant()
+                    + "' has another type, or is a number that the requested type cannot hold exactly";
+            return new ProviderEvaluation<>(
+                    given, null, Reason.ERROR.name(), ErrorCode.TYPE_MISMATCH, problem, served.metadata());
+        }
+        return new ProviderEvaluation<>(value, result.variant(), reason, null, null, served.metadata());
     }
 
     /** Returns the default value of the caller, and the reason. */

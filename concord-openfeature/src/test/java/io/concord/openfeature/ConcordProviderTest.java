@@ -88,6 +88,44 @@ class ConcordProviderTest {
     }
 
     @Test
+    void a_flag_that_becomes_invalid_keeps_its_last_definition_and_the_log_says_so() {
+        var warnings = new CopyOnWriteArrayList<String>();
+        var log = Logger.getLogger(ConcordProvider.class.getName());
+        log.setFilter(entry -> warnings.add(entry.getMessage()));
+        concord.entries().put("flags/dashboard", ON);
+        var client = start();
+
+        concord.entries()
+                .put("flags/dashboard", OFF.replace("\"off\"}", "\"off\", \"targeting\": {\"endsWith\": []}}"));
+
+        await().atMost(TIMEOUT).until(() -> events.contains("changed [dashboard]"));
+        log.setFilter(null);
+        assertThat(isOn(client)).isTrue();
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("keeps its last valid definition", "unknown operation 'endsWith'");
+        concord.entries().delete("flags/dashboard");
+        await().atMost(TIMEOUT).until(() -> error() == ErrorCode.FLAG_NOT_FOUND);
+    }
+
+    @Test
+    void a_flag_with_a_byte_order_mark_and_a_trailing_comma_works() {
+        concord.entries().put("flags/dashboard", "\uFEFF" + ON.replace("\"on\"}", "\"on\",}"));
+
+        assertThat(isOn(start())).isTrue();
+    }
+
+    @Test
+    void a_large_number_is_a_long_and_no_integer() {
+        concord.entries().put("flags/quota", "{\"variants\": {\"a\": 9007199254740993}, \"defaultVariant\": \"a\"}");
+        var client = start();
+
+        assertThat(client.getLongValue("quota", 0L)).isEqualTo(9007199254740993L);
+        assertThat(client.getIntegerDetails("quota", 0).getErrorCode()).isEqualTo(ErrorCode.TYPE_MISMATCH);
+    }
+
+    @Test
     void a_change_of_the_shared_rules_can_change_every_flag() {
         concord.entries().put("flags/dashboard", ON);
         start();

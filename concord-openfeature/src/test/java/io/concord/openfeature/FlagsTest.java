@@ -10,8 +10,13 @@ import io.concord.client.config.ConfigEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FlagsTest {
     private final Map<String, ConfigEntry> entries = new HashMap<>();
@@ -21,7 +26,7 @@ class FlagsTest {
     }
 
     private ProviderEvaluation<String> text(String key, String user, Map<String, Value> context) {
-        return Flags.of(entries).evaluate(key, "given", new ImmutableContext(user, context), Value::asString);
+        return Flags.NONE.next(entries).evaluate(key, "given", new ImmutableContext(user, context), Variant::asString);
     }
 
     @Test
@@ -80,9 +85,9 @@ class FlagsTest {
         flag("dashboard", """
                 {"variants": {"on": "yes", "off": "no"}, "defaultVariant": "off",
                  "targeting": {"fractional": [["on", %d], ["off", %d]]}}""".formatted(percent, 100 - percent));
-        var flags = Flags.of(entries);
+        var flags = Flags.NONE.next(entries);
         return IntStream.range(0, 10_000)
-                .filter(user -> flags.evaluate("dashboard", "", new ImmutableContext("user-" + user), Value::asString)
+                .filter(user -> flags.evaluate("dashboard", "", new ImmutableContext("user-" + user), Variant::asString)
                         .getValue()
                         .equals("yes"))
                 .boxed()
@@ -124,19 +129,94 @@ class FlagsTest {
         flag(
                 "theme",
                 "{\"variants\": {\"dark\": {\"colour\": \"#000\", \"sizes\": [1, 2.5]}}, \"defaultVariant\": \"dark\"}");
-        var flags = Flags.of(entries);
+        var flags = Flags.NONE.next(entries);
         var anonymous = new ImmutableContext();
 
-        assertThat(flags.evaluate("limit", 0, anonymous, Value::asInteger).getValue())
+        assertThat(flags.evaluate("limit", 0, anonymous, Variant::asInteger).getValue())
                 .isEqualTo(10);
-        assertThat(flags.evaluate("limit", 0.0, anonymous, Value::asDouble).getValue())
+        assertThat(flags.evaluate("limit", 0.0, anonymous, Variant::asDouble).getValue())
                 .isEqualTo(10.0);
-        assertThat(flags.evaluate("limit", false, anonymous, Value::asBoolean).getErrorCode())
+        assertThat(flags.evaluate("limit", false, anonymous, Variant::asBoolean).getErrorCode())
                 .isEqualTo(ErrorCode.TYPE_MISMATCH);
-        assertThat(flags.evaluate("theme", new Value(), anonymous, value -> value)
+        assertThat(flags.evaluate("theme", new Value(), anonymous, Variant::value)
                         .getValue()
                         .asStructure()
                         .asObjectMap())
                 .isEqualTo(Map.of("colour", "#000", "sizes", List.of(1, 2.5)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, 10, 10, 10.0",
+        "10.0, 10, 10, 10.0",
+        "1e3, 1000, 1000, 1000.0",
+        "3.14, , , 3.14",
+        "2147483648, , 2147483648, 2147483648",
+        "-2147483648, -2147483648, -2147483648, -2147483648",
+        "9007199254740993, , 9007199254740993, ",
+        "9223372036854775809, , , ",
+        "1.00000000000000000001, , , ",
+        "1e23, , , 1e23"
+    })
+    void a_number_is_exact_or_an_error(
+            String json, @Nullable Integer small, @Nullable Long large, @Nullable Double near) {
+        flag("limit", "{\"variants\": {\"a\": " + json + "}, \"defaultVariant\": \"a\"}");
+
+        assertThat(number(Variant::asInteger, -1))
+                .isEqualTo(Objects.requireNonNullElse(small, ErrorCode.TYPE_MISMATCH));
+        assertThat(number(Variant::asLong, -1L)).isEqualTo(Objects.requireNonNullElse(large, ErrorCode.TYPE_MISMATCH));
+        assertThat(number(Variant::asDouble, -1.0))
+                .isEqualTo(Objects.requireNonNullElse(near, ErrorCode.TYPE_MISMATCH));
+    }
+
+    /** Returns the value or the error. */
+    private <T> Object number(Function<Variant, @Nullable T> type, T given) {
+        var result = Flags.NONE.next(entries).evaluate("limit", given, new ImmutableContext(), type);
+        return result.getErrorCode() == null ? result.getValue() : result.getErrorCode();
+    }
+
+    @Test
+    void numbers_in_objects_and_metadata_keep_their_digits() {
+        flag("quota", """
+                {"variants": {"a": {"long": 9007199254740993, "longer": 9223372036854775809, "none": null}},
+                 "defaultVariant": "a", "metadata": {"ticket": 9007199254740993}}""");
+
+        var quota = Flags.NONE.next(entries).evaluate("quota", new Value(), new ImmutableContext(), Variant::value);
+
+        assertThat(quota.getValue().asStructure().getValue("long").asObject()).isEqualTo(9007199254740993L);
+        assertThat(quota.getValue().asStructure().getValue("longer").asObject()).hasToString("9223372036854775809");
+        assertThat(quota.getFlagMetadata().getLong("ticket")).isEqualTo(9007199254740993L);
+    }
+
+    @Test
+    void a_division_that_would_round_a_large_number_is_an_error() {
+        flag("shard", """
+                {"variants": {"a": "a"}, "targeting": {"if": [{"/": [{"var": "id"}, 7]}, "a"]}}""");
+
+        assertThat(text("shard", "alice", Map.of("id", new Value(9007199254740993L)))
+                        .getErrorMessage())
+                .contains("not exact");
+    }
+
+    @Test
+    void a_user_without_the_bucketing_attribute_is_identified_by_the_targeting_key_unless_that_is_empty() {
+        flag("colour", """
+                {"variants": {"red": "red", "green": "green", "blue": "blue", "grey": "grey"}, "defaultVariant": "grey",
+                 "targeting": {"fractional": [{"var": "email"}, ["red", 15], ["green", 30], ["blue", 55]]}}""");
+
+        assertThat(List.of("frank", "grace", "alice", ""))
+                .map(user -> text("colour", user, Map.of()).getValue())
+                .containsExactly("red", "green", "blue", "grey");
+    }
+
+    @Test
+    void a_flag_with_an_unknown_member_works_and_is_reported() {
+        flag("title", "{\"variants\": {\"on\": \"yes\"}, \"defaultVariant\": \"on\",\n\"targetting\": {}}");
+
+        assertThat(text("title", "alice", Map.of()).getValue()).isEqualTo("yes");
+        assertThat(Flags.NONE.next(entries).problems())
+                .singleElement()
+                .asString()
+                .contains("flag 'title' has mistakes", "line 2: unknown member 'targetting'");
     }
 }

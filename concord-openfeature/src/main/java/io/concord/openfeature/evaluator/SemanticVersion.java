@@ -1,4 +1,4 @@
-package io.concord.openfeature;
+package io.concord.openfeature.evaluator;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,13 +8,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A version as <a href="https://semver.org">Semantic Versioning</a> defines it. A leading {@code v} and missing last numbers are
- * allowed; metadata of the build is ignored.
+ * allowed, but a pre-release needs all three. Metadata of the build is ignored.
  *
  * @param pre the parts of a pre-release; a release has none
  */
-record SemanticVersion(long major, long minor, long patch, List<String> pre) implements Comparable<SemanticVersion> {
-    private static final Pattern FORM = Pattern.compile(
-            "[vV]?(\\d{1,18})(?:\\.(\\d{1,18}))?(?:\\.(\\d{1,18}))?(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?");
+record SemanticVersion(String major, String minor, String patch, List<String> pre)
+        implements Comparable<SemanticVersion> {
+    static final List<String> RELATIONS = List.of("=", "!=", "<", "<=", ">", ">=", "^", "~");
+
+    private static final String NUMBER = "(0|[1-9]\\d*+)";
+    private static final String PART = "(?!0\\d+(?:[.+]|$))[0-9A-Za-z-]++";
+    private static final Pattern FORM = Pattern.compile("[vV]?" + NUMBER + "(?:\\." + NUMBER + "(?:\\." + NUMBER
+            + "(?:-(" + PART + "(?:\\." + PART + ")*+))?(?:\\+[0-9A-Za-z-]++(?:\\.[0-9A-Za-z-]++)*+)?)?)?");
 
     /** Returns empty if the text is not a version. */
     static Optional<SemanticVersion> parse(String text) {
@@ -30,8 +35,8 @@ record SemanticVersion(long major, long minor, long patch, List<String> pre) imp
                 : Optional.empty();
     }
 
-    private static long number(MatchResult matched, int group) {
-        return matched.group(group) == null ? 0 : Long.parseLong(matched.group(group));
+    private static String number(MatchResult matched, int group) {
+        return matched.group(group) == null ? "0" : matched.group(group);
     }
 
     /** Returns null for an unknown relation. */
@@ -44,17 +49,17 @@ record SemanticVersion(long major, long minor, long patch, List<String> pre) imp
             case "<=" -> order <= 0;
             case ">" -> order > 0;
             case ">=" -> order >= 0;
-            case "^" -> major == other.major;
-            case "~" -> major == other.major && minor == other.minor;
+            case "^" -> major.equals(other.major);
+            case "~" -> major.equals(other.major) && minor.equals(other.minor);
             default -> null;
         };
     }
 
     @Override
     public int compareTo(SemanticVersion other) {
-        int order = Long.compare(major, other.major);
-        order = order == 0 ? Long.compare(minor, other.minor) : order;
-        order = order == 0 ? Long.compare(patch, other.patch) : order;
+        int order = compare(major, other.major);
+        order = order == 0 ? compare(minor, other.minor) : order;
+        order = order == 0 ? compare(patch, other.patch) : order;
         if (order != 0 || pre.isEmpty() || other.pre.isEmpty()) {
             // A release comes after its pre-releases.
             return order != 0 ? order : Boolean.compare(pre.isEmpty(), other.pre.isEmpty());
@@ -65,12 +70,21 @@ record SemanticVersion(long major, long minor, long patch, List<String> pre) imp
         return order == 0 ? Integer.compare(pre.size(), other.pre.size()) : order;
     }
 
+    private static boolean isNumber(String part) {
+        for (int i = 0; i < part.length(); i++) {
+            if (!Character.isDigit(part.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Numbers are compared as such, and come before texts. */
     private static int compare(String one, String other) {
-        boolean isNumber = one.matches("\\d{1,18}");
-        boolean isOtherNumber = other.matches("\\d{1,18}");
-        if (isNumber && isOtherNumber) {
-            return Long.compare(Long.parseLong(one), Long.parseLong(other));
+        boolean isNumber = isNumber(one);
+        boolean isOtherNumber = isNumber(other);
+        if (isNumber && isOtherNumber && one.length() != other.length()) {
+            return Integer.compare(one.length(), other.length());
         }
         return isNumber == isOtherNumber ? one.compareTo(other) : Boolean.compare(isOtherNumber, isNumber);
     }

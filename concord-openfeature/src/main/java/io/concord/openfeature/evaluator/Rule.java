@@ -1,8 +1,8 @@
-package io.concord.openfeature;
+package io.concord.openfeature.evaluator;
 
 import org.jspecify.annotations.Nullable;
 
-/** A rule of JsonLogic, compiled once and applied often. Its values are texts, truth values, doubles, lists, maps and null. */
+/** A rule of JsonLogic, compiled once and applied often. Its values are texts, booleans, {@link Numbers}, lists, maps and null. */
 @FunctionalInterface
 interface Rule {
     /**

@@ -1,4 +1,4 @@
-package io.concord.openfeature;
+package io.concord.openfeature.evaluator;
 
 import java.util.List;
 import java.util.Optional;

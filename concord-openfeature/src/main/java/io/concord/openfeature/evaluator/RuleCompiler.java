@@ -1,32 +1,38 @@
-package io.concord.openfeature;
+package io.concord.openfeature.evaluator;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles the rules of <a href="https://jsonlogic.com">JsonLogic</a>, with the operations that flagd adds.
  *
  * @param shared rules that others name by {@code $ref}
+ * @param mistakes gets each mistake. After a fatal one, the compiled rule must not be applied
  */
-record RuleCompiler(Map<String, @Nullable Object> shared) {
+record RuleCompiler(SharedRules shared, Consumer<Mistake> mistakes) {
+    static final Rule NOTHING = new Constant(null);
 
-    /** @throws IllegalArgumentException if the rule has an unknown operation or a wrong form */
-    Rule compile(@Nullable Object json) {
-        if (json instanceof List<?> list) {
-            var elements = compileAll(list);
+    Rule compile(Node json) {
+        if (json.isList()) {
+            var elements = compileAll(json.elements());
             return elements.stream().allMatch(Constant.class::isInstance)
                     ? new Constant(values(elements, null))
                     : data -> values(elements, data);
         }
-        if (json instanceof Map<?, ?> map && map.size() == 1) {
-            var operation = map.entrySet().iterator().next();
-            return compile(operation.getKey().toString(), operation.getValue());
+        var call = Call.of(json);
+        if (call != null) {
+            return compile(call);
         }
-        return new Constant(Facts.number(json));
+        if (json.members().size() > 1) {
+            mistakes.accept(Mistake.of(
+                    json,
+                    "a rule has one operation, but this one has "
+                            + String.join(", ", json.members().keySet()) + "; join conditions with 'and' or 'or'"));
+        }
+        return new Constant(json.plain(Numbers::of));
     }
 
     /** A rule that does not depend on data. */
@@ -37,58 +43,43 @@ record RuleCompiler(Map<String, @Nullable Object> shared) {
         }
     }
 
-    List<Rule> compileAll(List<?> list) {
+    private List<Rule> compileAll(List<Node> list) {
         var rules = new ArrayList<Rule>();
-        list.forEach(element -> rules.add(compile(element)));
+        for (var element : list) {
+            rules.add(compile(element));
+        }
         return rules;
     }
 
-    private Rule compile(String name, @Nullable Object given) {
-        List<?> arguments = given instanceof List<?> list ? list : Collections.singletonList(given);
-        switch (name) {
-            case "$ref" -> {
-                return shared(String.valueOf(given));
-            }
-            case "var" -> {
-                return variable(arguments);
-            }
-            case "fractional" -> {
-                return Fraction.compile(arguments, this);
-            }
-            default -> {}
+    private Rule compile(Call call) {
+        var name = call.name();
+        if (name.equals(SharedRules.REFERENCE)) {
+            return shared.compiled(call.given(), mistakes);
         }
-        var rules = compileAll(arguments);
+        new CallCheck(call, mistakes).run();
+        var rules = compileAll(call.arguments());
         return switch (name) {
+            case "var" -> variable(rules);
+            case Fraction.NAME -> data -> Fraction.choose(values(rules, data), data);
             case "if", "?:" -> data -> choose(rules, data);
             case "and" -> data -> firstThatIs(false, rules, data);
             case "or" -> data -> firstThatIs(true, rules, data);
             case "sem_ver" -> new VersionRule(rules);
             case "missing" -> data -> missing(values(rules, data), data);
             case "missing_some" -> data -> missingSome(values(rules, data), data);
-            case "map", "filter", "all", "some", "none", "reduce" -> ofList(name, rules);
+            case "map", "filter", "all", "some", "none", "reduce" -> rules.size() < 2 ? NOTHING : ofList(name, rules);
             default -> {
                 var operation = Operations.BY_NAME.get(name);
-                if (operation == null) {
-                    throw new IllegalArgumentException("there is no operation '" + name + "'");
-                }
-                yield data -> operation.apply(values(rules, data));
+                yield operation == null ? NOTHING : data -> operation.apply(values(rules, data));
             }
         };
     }
 
-    /** Shared rules cannot refer to others. */
-    private Rule shared(String name) {
-        if (!shared.containsKey(name)) {
-            throw new IllegalArgumentException("there is no shared rule '" + name + "'");
-        }
-        return new RuleCompiler(Map.of()).compile(shared.get(name));
-    }
-
-    private Rule variable(List<?> arguments) {
-        var name = compile(arguments.isEmpty() ? null : arguments.get(0));
-        var standard = compile(arguments.size() < 2 ? null : arguments.get(1));
+    private static Rule variable(List<Rule> rules) {
+        var name = rules.isEmpty() ? NOTHING : rules.get(0);
+        var standard = rules.size() < 2 ? NOTHING : rules.get(1);
         // Most names are constant.
-        var constant = arguments.isEmpty() || arguments.get(0) instanceof Map ? null : path(name.apply(null));
+        var constant = name instanceof Constant ? path(name.apply(null)) : null;
         return data -> {
             var found = Facts.find(data, constant == null ? path(name.apply(data)) : constant);
             return found == null ? standard.apply(data) : found;
@@ -133,22 +124,22 @@ record RuleCompiler(Map<String, @Nullable Object> shared) {
     private static List<?> missing(List<?> names, @Nullable Object data) {
         var all = !names.isEmpty() && names.get(0) instanceof List<?> list ? list : names;
         return all.stream()
-                .filter(name -> Operations.text(Facts.find(data, path(name))).isEmpty())
+                .filter(name -> Facts.find(data, path(name)) == null)
                 .toList();
     }
 
     private static List<?> missingSome(List<?> arguments, @Nullable Object data) {
         if (arguments.size() == 2 && arguments.get(1) instanceof List<?> names) {
             var missing = missing(names, data);
-            return names.size() - missing.size() >= Operations.number(arguments.get(0)) ? List.of() : missing;
+            return names.size() - missing.size()
+                            >= Numbers.from(arguments.get(0)).doubleValue()
+                    ? List.of()
+                    : missing;
         }
         return List.of();
     }
 
     private static Rule ofList(String name, List<Rule> rules) {
-        if (rules.size() < 2) {
-            throw new IllegalArgumentException("the operation '" + name + "' needs a list and a rule");
-        }
         var rule = rules.get(1);
         return data -> {
             List<?> list = rules.get(0).apply(data) instanceof List<?> given ? given : List.of();

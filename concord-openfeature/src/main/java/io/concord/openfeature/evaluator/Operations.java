@@ -1,12 +1,14 @@
-package io.concord.openfeature;
+package io.concord.openfeature.evaluator;
 
 import static java.util.Map.entry;
 
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,13 +31,13 @@ final class Operations {
             entry("<=", arguments -> ascend(arguments, (a, b) -> isLess(a, b, true))),
             entry(">", arguments -> ascend(arguments, (a, b) -> isLess(b, a, false))),
             entry(">=", arguments -> ascend(arguments, (a, b) -> isLess(b, a, true))),
-            entry("+", arguments -> reduce(arguments, Double::sum)),
-            entry("*", arguments -> reduce(arguments, (a, b) -> a * b)),
+            entry("+", arguments -> reduce(arguments, Double::sum, BigDecimal::add)),
+            entry("*", arguments -> reduce(arguments, (a, b) -> a * b, BigDecimal::multiply)),
             entry("-", Operations::subtract),
-            entry("/", arguments -> reduce(arguments, (a, b) -> a / b)),
-            entry("%", arguments -> reduce(arguments, (a, b) -> a % b)),
-            entry("min", arguments -> reduce(arguments, Math::min)),
-            entry("max", arguments -> reduce(arguments, Math::max)),
+            entry("/", arguments -> reduce(arguments, (a, b) -> a / b, BigDecimal::divide)),
+            entry("%", arguments -> reduce(arguments, (a, b) -> a % b, BigDecimal::remainder)),
+            entry("min", arguments -> reduce(arguments, Math::min, BigDecimal::min)),
+            entry("max", arguments -> reduce(arguments, Math::max, BigDecimal::max)),
             entry("in", Operations::isIn),
             entry("cat", arguments -> arguments.stream().map(Operations::text).collect(Collectors.joining())),
             entry("substr", Operations::part),
@@ -54,31 +56,16 @@ final class Operations {
         if (value instanceof Boolean truth) {
             return truth;
         }
-        if (value instanceof Double number) {
-            return number != 0 && !number.isNaN();
+        if (value instanceof Number number) {
+            return Math.abs(number.doubleValue()) > 0;
         }
         return value instanceof List<?> list ? !list.isEmpty() : value != null && !value.equals("");
     }
 
-    /** Returns the value as a number; NaN if it cannot be converted. */
-    static double number(@Nullable Object value) {
-        if (value instanceof Double number) {
-            return number;
-        }
-        if (value instanceof Boolean truth) {
-            return truth ? 1 : 0;
-        }
-        try {
-            return value == null || value.equals("") ? 0 : Double.parseDouble(value.toString());
-        } catch (NumberFormatException e) {
-            return Double.NaN;
-        }
-    }
-
     /** Returns an empty text for null, and a whole number without a fraction. */
     static String text(@Nullable Object value) {
-        if (value instanceof Double number && number == Math.rint(number) && Math.abs(number) < Long.MAX_VALUE) {
-            return Long.toString(number.longValue());
+        if (value instanceof Number number) {
+            return Numbers.text(number);
         }
         return value == null ? "" : value.toString();
     }
@@ -90,17 +77,17 @@ final class Operations {
     private static boolean areEqual(List<?> arguments) {
         var one = argument(arguments, 0);
         var other = argument(arguments, 1);
-        if (one == null || other == null || one.getClass() == other.getClass()) {
+        if (one == null || other == null || (one instanceof String && other instanceof String)) {
             return Objects.equals(one, other);
         }
-        return number(one) == number(other);
+        return Numbers.compare(one, other) == 0;
     }
 
     private static boolean isLess(@Nullable Object one, @Nullable Object other, boolean orEqual) {
         if (one instanceof String text && other instanceof String with) {
             return text.compareTo(with) < (orEqual ? 1 : 0);
         }
-        return orEqual ? number(one) <= number(other) : number(one) < number(other);
+        return orEqual ? Numbers.compare(one, other) <= 0 : Numbers.compare(one, other) < 0;
     }
 
     /** Returns whether the order holds between the two or three arguments. */
@@ -109,17 +96,23 @@ final class Operations {
                 && (arguments.size() < 3 || order.test(arguments.get(1), arguments.get(2)));
     }
 
-    private static @Nullable Object reduce(List<?> arguments, DoubleBinaryOperator operation) {
-        var result = arguments.stream()
-                .mapToDouble(value -> value == null ? Double.NaN : number(value))
-                .reduce(operation);
-        return result.isEmpty() || Double.isNaN(result.getAsDouble()) ? null : (Double) result.getAsDouble();
+    private static @Nullable Object reduce(
+            List<?> arguments, DoubleBinaryOperator near, BinaryOperator<BigDecimal> exact) {
+        Number result = null;
+        for (var argument : arguments) {
+            if (argument == null) {
+                return null;
+            }
+            var number = Numbers.from(argument);
+            result = result == null ? number : Numbers.calculate(result, number, near, exact);
+        }
+        return result == null || Double.isNaN(result.doubleValue()) ? null : result;
     }
 
     /** Returns the negative of a single argument. */
     private static @Nullable Object subtract(List<?> arguments) {
         var terms = arguments.size() == 1 ? Arrays.asList(0.0, arguments.get(0)) : arguments;
-        return reduce(terms, (a, b) -> a - b);
+        return reduce(terms, (a, b) -> a - b, BigDecimal::subtract);
     }
 
     private static boolean isIn(List<?> arguments) {
@@ -134,9 +127,11 @@ final class Operations {
     /** A negative start counts from the end; a negative length leaves out as many characters there. */
     private static String part(List<?> arguments) {
         var text = text(argument(arguments, 0));
-        int start = (int) number(argument(arguments, 1));
+        int start = (int) Numbers.from(argument(arguments, 1)).doubleValue();
         int from = Math.min(start < 0 ? Math.max(0, text.length() + start) : start, text.length());
-        int length = arguments.size() < 3 ? text.length() : (int) number(arguments.get(2));
+        int length = arguments.size() < 3
+                ? text.length()
+                : (int) Numbers.from(arguments.get(2)).doubleValue();
         int to = length < 0 ? text.length() + length : (int) Math.min((long) from + length, text.length());
         return text.substring(from, Math.max(from, to));
     }

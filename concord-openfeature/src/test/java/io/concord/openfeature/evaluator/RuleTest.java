@@ -1,4 +1,4 @@
-package io.concord.openfeature;
+package io.concord.openfeature.evaluator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -13,10 +13,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RuleTest {
-    private static final RuleCompiler COMPILER = new RuleCompiler(Map.of());
+    private static Rule compile(String rule) {
+        return new RuleCompiler(SharedRules.none(), mistake -> {
+                    if (mistake.isFatal()) {
+                        throw new IllegalArgumentException(mistake.toString());
+                    }
+                })
+                .compile(Document.ofJson(rule).root());
+    }
 
     private static @Nullable Object apply(String rule, String data) {
-        return COMPILER.compile(PlainJson.parse(rule)).apply(PlainJson.parse(data));
+        return compile(rule).apply(Document.ofJson(data).root().plain(number -> number));
     }
 
     @ParameterizedTest
@@ -67,6 +74,27 @@ class RuleTest {
         assertThat(apply(rule, data)).isEqualTo(apply(result, "null"));
     }
 
+    /** 9007199254740993 is the first whole number that a double rounds. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {"==": [{"var": "id"}, 9007199254740992]}              | false
+            {"==": [{"var": "id"}, "9007199254740993"]}            | true
+            {"===": [{"var": "id"}, 9007199254740993.0]}           | true
+            {">": [{"var": "id"}, 9007199254740992]}               | true
+            {"in": [{"var": "id"}, [9007199254740992]]}            | false
+            {"in": [{"var": "id"}, [1, 9007199254740993]]}         | true
+            {"%": [{"var": "id"}, 2]}                              | 1
+            {"cat": [{"var": "id"}]}                               | "9007199254740993"
+            {"cat": [{"+": [9007199254740991, 2]}]}                | "9007199254740993"
+            {"cat": [{"*": [{"var": "id"}, 10000]}]}               | "90071992547409930000"
+            {"cat": [0.0001, " ", 1e3]}                            | "0.0001 1000"
+            {"===": [{"*": [-1, 0]}, 0]}                           | true
+            {"==": ["1d", 1]}                                      | false
+            """)
+    void a_rule_does_not_round_numbers(String rule, String result) {
+        assertThat(apply(rule, "{\"id\": 9007199254740993}")).isEqualTo(apply(result, "null"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "1.2.3, =, v1.2.3+build, true",
@@ -91,7 +119,7 @@ class RuleTest {
 
     @Test
     void a_rule_compares_each_caller_by_its_own_version() {
-        var isNew = COMPILER.compile(PlainJson.parse("{\"sem_ver\": [{\"var\": \"version\"}, \">=\", \"3.0.0\"]}"));
+        var isNew = compile("{\"sem_ver\": [{\"var\": \"version\"}, \">=\", \"3.0.0\"]}");
 
         assertThat(Stream.of("2.9.0", "3.0.0", "3.0.0", "none", "2.9.0")
                         .map(version -> String.valueOf(isNew.apply(Map.of("version", version)))))

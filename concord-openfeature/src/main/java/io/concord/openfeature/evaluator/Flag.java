@@ -1,0 +1,93 @@
+package io.concord.openfeature.evaluator;
+
+import io.concord.openfeature.evaluator.Evaluation.Reason;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A flag as flagd defines it, with the mistakes of its definition. */
+public final class Flag {
+    public static final String STATE = "state";
+    public static final String VARIANTS = "variants";
+    public static final String DEFAULT_VARIANT = "defaultVariant";
+    public static final String TARGETING = "targeting";
+    public static final String METADATA = "metadata";
+    public static final String ENABLED = "ENABLED";
+    public static final String DISABLED = "DISABLED";
+
+    private final String key;
+    private final Node json;
+    private final boolean isEnabled;
+    private final Map<String, Node> variants;
+    private final @Nullable String standard;
+    private final @Nullable Rule targeting;
+    private final List<Mistake> mistakes;
+    private final @Nullable Mistake fatal;
+
+    /** Reads a flag, also an invalid one. */
+    public Flag(String key, Document document, SharedRules shared) {
+        this.key = key;
+        json = document.root();
+        isEnabled = !json.get(STATE).text().equals(DISABLED);
+        variants = json.get(VARIANTS).members();
+        var named = json.get(DEFAULT_VARIANT).text();
+        standard = named.isEmpty() && !variants.containsKey(named) ? null : named;
+        var check = new FlagCheck(document);
+        targeting = check.compileTargeting(shared);
+        mistakes = check.mistakes();
+        fatal = mistakes.stream().filter(Mistake::isFatal).findFirst().orElse(null);
+    }
+
+    public String key() {
+        return key;
+    }
+
+    public Node json() {
+        return json;
+    }
+
+    public boolean isEnabled() {
+        return isEnabled;
+    }
+
+    /** Returns the values by name. */
+    public Map<String, Node> variants() {
+        return variants;
+    }
+
+    /** Returns the mistakes in the order of their lines. */
+    public List<Mistake> mistakes() {
+        return mistakes;
+    }
+
+    /** Returns false if a mistake is fatal. */
+    public boolean isValid() {
+        return fatal == null;
+    }
+
+    public Evaluation evaluate(Attributes context) {
+        if (fatal != null) {
+            return failed(fatal.toString());
+        }
+        if (!isEnabled) {
+            return new Evaluation(null, Reason.DISABLED, "");
+        }
+        Object chosen;
+        try {
+            chosen = targeting == null ? null : targeting.apply(new Facts(key, context));
+        } catch (ArithmeticException e) {
+            return failed("a rule divides a number of 2^53 or more, and the result is not exact");
+        }
+        if (chosen == null) {
+            return new Evaluation(standard, targeting == null && standard != null ? Reason.STATIC : Reason.DEFAULT, "");
+        }
+        var variant = Operations.text(chosen);
+        return variants.containsKey(variant)
+                ? new Evaluation(variant, Reason.TARGETING_MATCH, "")
+                : failed("a rule chose '" + variant + "', which the flag does not have");
+    }
+
+    private Evaluation failed(String cause) {
+        return new Evaluation(null, Reason.ERROR, "flag '" + key + (fatal == null ? "': " : "' is invalid: ") + cause);
+    }
+}
