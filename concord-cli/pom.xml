@@ -33,6 +33,23 @@
       <groupId>io.concord</groupId>
       <artifactId>concord-client</artifactId>
     </dependency>
+    <!-- 'concord flag' checks and evaluates flags with the code of the provider, which does not need the SDK for that. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-openfeature</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.openfeature</groupId>
+          <artifactId>sdk</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Reads flags in YAML. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

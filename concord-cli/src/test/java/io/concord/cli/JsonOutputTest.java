@@ -84,6 +84,8 @@ class JsonOutputTest {
         var transaction = Files.writeString(
                 Files.createTempFile(Path.of("target"), "txn", ".json"),
                 "{\"then\":[{\"op\":\"delete\",\"key\":\"a\"}]}");
+        var flag = Files.writeString(
+                Files.createTempFile(Path.of("target"), "flag", ".json"), "{\"variants\":{\"on\":1}}");
         var service = "shop --address a --port 1 --once";
         return Stream.of(
                 new Golden(
@@ -117,6 +119,18 @@ class JsonOutputTest {
                 new Golden("lease get", JsonOutputTest::lease, Golden::answer),
                 Golden.asItCame("service register", service),
                 Golden.exactly("flag set", "a on", "{\"flag\":\"a\",\"revision\":1}"),
+                Golden.exactly("flag put", "a --file " + flag, "{\"flags\":[\"a\"],\"revision\":1}"),
+                Golden.exactly(
+                        "flag list",
+                        "",
+                        "{\"flags\":[{\"flag\":\"a\",\"state\":\"ENABLED\",\"definition\":{\"variants\":{\"on\":1}},\"mistakes\":0}]}",
+                        "flag put a --file " + flag),
+                Golden.exactly("flag check", "", "{\"checked\":1,\"mistakes\":[]}", "flag set a on"),
+                Golden.exactly(
+                        "flag eval",
+                        "a",
+                        "{\"flag\":\"a\",\"value\":true,\"variant\":\"on\",\"reason\":\"STATIC\"}",
+                        "flag set a on"),
                 Golden.asItCame("service list", "shop", "service register " + service),
                 Golden.asItCame("status", ""),
                 new Golden(

@@ -1,65 +1,68 @@
-package io.concord.cli.store;
+package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.openfeature.evaluator.Document;
+import io.concord.openfeature.evaluator.Flag;
+import io.concord.openfeature.evaluator.Node;
 import jakarta.json.Json;
-import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.Optional;
 import java.util.Set;
 
-/** The entry of a feature flag, in the format of flagd. */
-record FlagDefinition(String key, JsonObject json) {
-    private static final String VARIANTS = "variants";
-    private static final String DEFAULT = "defaultVariant";
-    private static final String RULES = "targeting";
-    private static final String SHARES = "fractional";
-    private static final int ALL_PERCENT = 100;
-
+/** The entry of a feature flag, as {@code concord flag set} changes it. */
+record FlagDefinition(String key, Node json) {
     /** A new flag, which is off. */
-    private static final JsonObject SWITCH = Json.createObjectBuilder()
-            .add("state", "ENABLED")
-            .add(VARIANTS, Json.createObjectBuilder().add("on", true).add("off", false))
-            .add(DEFAULT, "off")
-            .build();
+    private static final String SWITCH = """
+            {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "off"}""";
 
     /** Returns a new flag, which is off. Fails if new flags do not have the variant. */
     static FlagDefinition create(String key, String variant) {
-        var created = new FlagDefinition(key, SWITCH);
+        var created = new FlagDefinition(key, Document.ofJson(SWITCH).root());
         if (!created.variants().contains(variant)) {
             throw new CommandFailure(
                     ExitCodes.NOT_FOUND,
                     "there is no flag '" + key + "', and a new one has only the variants on and off; to have '"
-                            + variant + "', store the flag as an entry");
+                            + variant + "', store the flag with 'concord flag put'");
         }
         return created;
-    }
-
-    /** Returns whether callers get their own default value, whatever the variants and rules are. */
-    boolean isDisabled() {
-        return json.getString("state", "").equals("DISABLED");
     }
 
     /** Returns the flag with one variant for all users. */
     JsonObject forAll(String variant, boolean force) {
         checkChange(variant, force);
-        return Json.createObjectBuilder(json)
-                .add(DEFAULT, variant)
-                .remove(RULES)
+        return builder()
+                .add(Flag.DEFAULT_VARIANT, variant)
+                .remove(Flag.TARGETING)
                 .build();
     }
 
-    /** Returns the flag with a variant for a share of the users. The others get the default, or the only other variant. */
+    /**
+     * Returns the flag with a variant for a share of the users. A flag that has shares keeps their order, the rule that identifies the
+     * user, and its default variant, because each of them decides who has the variant.
+     */
     JsonObject forSome(String variant, int percent, boolean force) {
         checkChange(variant, force);
-        var standard = json.getString(DEFAULT, variant);
-        var other = standard.equals(variant) ? onlyOther(variant) : standard;
-        var shares = Json.createArrayBuilder()
-                .add(Json.createArrayBuilder().add(variant).add(percent))
-                .add(Json.createArrayBuilder().add(other).add(ALL_PERCENT - percent));
-        return Json.createObjectBuilder(json)
-                .add(DEFAULT, other)
-                .add(RULES, Json.createObjectBuilder().add(SHARES, shares))
-                .build();
+        var before = split();
+        var others = before.stream()
+                .flatMap(split -> split.variants().stream())
+                .filter(name -> !name.equals(variant))
+                .toList();
+        if (others.size() > 1 && !force) {
+            throw new CommandFailure(
+                    ExitCodes.REFUSED,
+                    "flag '" + key + "' divides its users into " + before.orElseThrow()
+                            + "; to end that for a share of '" + variant + "', add --force");
+        }
+        var other = others.size() == 1 ? others.get(0) : other(variant);
+        var after = before.orElseGet(() -> Split.without(variant, other)).with(variant, percent, other);
+        var flag = before.isPresent() ? builder() : builder().add(Flag.DEFAULT_VARIANT, other);
+        return flag.add(Flag.TARGETING, after.json()).build();
+    }
+
+    private JsonObjectBuilder builder() {
+        return Json.createObjectBuilder(NodeJson.of(json).asJsonObject());
     }
 
     private void checkChange(String variant, boolean force) {
@@ -71,24 +74,43 @@ record FlagDefinition(String key, JsonObject json) {
         if (!force && hasOwnRules()) {
             throw new CommandFailure(
                     ExitCodes.REFUSED,
-                    "flag '" + key + "' has rules of its own; change its entry, or replace them with --force");
+                    "flag '" + key
+                            + "' has rules of its own; change them with 'concord flag put', or replace them with --force");
         }
     }
 
     private Set<String> variants() {
-        return json.get(VARIANTS) instanceof JsonObject variants ? variants.keySet() : Set.of();
+        return json.get(Flag.VARIANTS).members().keySet();
     }
 
-    /** Returns whether the flag has rules that this class has not written. */
+    private String standard() {
+        return json.get(Flag.DEFAULT_VARIANT).text();
+    }
+
+    private Optional<Split> split() {
+        return Split.of(json.get(Flag.TARGETING)).filter(split -> variants().containsAll(split.variants()));
+    }
+
+    /** Returns whether the rules are more than a split by the targeting key between the default variant and one other. */
     private boolean hasOwnRules() {
-        return json.get(RULES) instanceof JsonObject rules
-                && !rules.isEmpty()
-                && !(rules.get(SHARES) instanceof JsonArray shares
-                        && shares.size() == 2
-                        && shares.stream().allMatch(JsonArray.class::isInstance));
+        var targeting = json.get(Flag.TARGETING);
+        if (targeting.value() == null
+                || (targeting.isObject() && targeting.members().isEmpty())) {
+            return false;
+        }
+        return split().filter(split -> split.bucketing().isEmpty()
+                        && split.variants().size() <= 2
+                        && (standard().isEmpty()
+                                || split.variants().size() == 1
+                                || split.variants().contains(standard())))
+                .isEmpty();
     }
 
-    private String onlyOther(String variant) {
+    /** Returns the variant for the other users: the default, or the only other one. */
+    private String other(String variant) {
+        if (!standard().equals(variant) && variants().contains(standard())) {
+            return standard();
+        }
         var others = variants().stream().filter(name -> !name.equals(variant)).toList();
         if (others.isEmpty()) {
             throw CommandFailure.usage("flag '" + key + "' has only the variant '" + variant

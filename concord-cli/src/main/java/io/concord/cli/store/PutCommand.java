@@ -3,8 +3,10 @@ package io.concord.cli.store;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
+import io.concord.cli.flags.PlainPut;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteRequest;
+import io.concord.core.model.Namespace;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import jakarta.json.Json;
@@ -113,6 +115,9 @@ public final class PutCommand extends ChangeCommand {
         }
         var answer = send(options.on(condition.absent ? request.ifAbsent() : request.ifRevision(condition.revision)));
         long revision = answer.headers().firstValueAsLong(Headers.REVISION).orElse(0);
+        if (namespace.name().equals(Namespace.DEFAULT.name())) {
+            PlainPut.warnings(key, bytes, this::send).forEach(terminal()::warn);
+        }
         return show(
                 Json.createObjectBuilder()
                         .add("key", key)

@@ -1,4 +1,4 @@
-package io.concord.cli.store;
+package io.concord.cli.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,8 +6,11 @@ import io.concord.cli.Shell;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class FlagCommandTest {
+class SetFlagCommandTest {
     private static final String SWITCH = "{\"state\":\"ENABLED\",\"variants\":{\"on\":true,\"off\":false},";
     private static final String THEME =
             "{\"variants\":{\"light\":1,\"dark\":2,\"blue\":3},\"defaultVariant\":\"light\"";
@@ -84,6 +87,46 @@ class FlagCommandTest {
         var three = THEME + ",\"targeting\":{\"fractional\":[[\"dark\",10],[\"blue\",20],[\"light\",70]]}}";
 
         assertThat(set(three, "a dark --percent 50")).isEqualTo(4);
+        assertThat(writes()).isEmpty();
+    }
+
+    /** The rules have single quotes. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            [['light',90],['dark',10]]               | dark --percent 20         | [['light',80],['dark',20]]
+            [['light',100],['dark',0]]               | dark --percent 20         | [['light',80],['dark',20]]
+            [['dark',90],['light',10]]               | light --percent 5         | [['dark',95],['light',5]]
+            [['light',2],['dark']]                   | dark --percent 50         | [['light',50],['dark',50]]
+            [{'var':'org'},['light',9],['dark',1]]   | dark --percent 20 --force | [{'var':'org'},['light',80],['dark',20]]
+            [['blue',20],['dark',10],['light',70]]   | dark --percent 50 --force | [['light',0],['dark',50],['light',50]]
+            """)
+    void a_new_percentage_keeps_order_bucketing_and_default(String before, String arguments, String after) {
+        var flag = THEME + ",\"targeting\":{\"fractional\":%s}}";
+
+        assertThat(set(flag.formatted(before.replace('\'', '"')), "a " + arguments))
+                .as(shell.err.toString())
+                .isZero();
+
+        assertThat(shell.read("/v1/kv/flags/a")).isEqualTo(flag.formatted(after.replace('\'', '"')));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'fractional':[['dark',{'if':[{'var':'beta'},100,0]}],['light',1]]}",
+                "{'fractional':[[{'var':'theme'},10],['light',90]]}",
+                "{'fractional':[{'var':'org'},['dark',10],['light',90]]}",
+                "{'fractional':[['dark',50],['blue',50]]}",
+                "{'fractional':[['blue',10],['light',90]]}",
+                "{'fractional':[['dark',10],['light',90]],'if':[]}",
+                "{'$ref':'staff'}",
+                "[{'if':[true,'dark']}]"
+            })
+    void a_percentage_does_not_overwrite_other_rules(String rules) {
+        assertThat(set(THEME + ",\"targeting\":" + rules.replace('\'', '"') + "}", "a dark --percent 20"))
+                .isEqualTo(4);
+
+        assertThat(shell.err.toString()).contains("--force");
         assertThat(writes()).isEmpty();
     }
 

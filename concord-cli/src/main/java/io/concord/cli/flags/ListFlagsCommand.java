@@ -1,0 +1,50 @@
+package io.concord.cli.flags;
+
+import io.concord.cli.console.Table;
+import io.concord.cli.remote.RemoteCommand;
+import io.concord.openfeature.evaluator.Flag;
+import io.concord.openfeature.evaluator.Node;
+import jakarta.json.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code concord flag list}. */
+@Command(name = "list", description = "Lists the feature flags with their variants, shares and number of mistakes.")
+final class ListFlagsCommand extends RemoteCommand {
+    @Mixin
+    private PrefixOption prefix = new PrefixOption();
+
+    @Override
+    public Integer call() {
+        var json = Json.createArrayBuilder();
+        var table = new Table("FLAG", "STATE", "VARIANTS", "DEFAULT", "RULES", "MISTAKES");
+        for (var flag : prefix.of(this::send).all().flags().values()) {
+            json.add(Json.createObjectBuilder()
+                    .add("flag", flag.key())
+                    .add("state", state(flag))
+                    .add("definition", NodeJson.of(flag.json()))
+                    .add("mistakes", flag.mistakes().size()));
+            table.row(
+                    flag.key(),
+                    state(flag),
+                    String.join(",", flag.variants().keySet()),
+                    flag.json().get(Flag.DEFAULT_VARIANT).text(),
+                    rules(flag.json().get(Flag.TARGETING)),
+                    flag.mistakes().isEmpty() ? "" : flag.mistakes().size() + ", see 'concord flag check'");
+        }
+        return show(Json.createObjectBuilder().add("flags", json), () -> table);
+    }
+
+    private static String state(Flag flag) {
+        if (!flag.isValid()) {
+            return "INVALID";
+        }
+        return flag.isEnabled() ? Flag.ENABLED : Flag.DISABLED;
+    }
+
+    private static String rules(Node targeting) {
+        return Split.of(targeting)
+                .map(Split::toString)
+                .orElse(targeting.members().isEmpty() ? "" : "custom");
+    }
+}

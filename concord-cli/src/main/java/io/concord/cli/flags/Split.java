@@ -1,0 +1,151 @@
+package io.concord.cli.flags;
+
+import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.ExitCodes;
+import io.concord.openfeature.evaluator.Node;
+import io.concord.openfeature.evaluator.Numbers;
+import jakarta.json.Json;
+import jakarta.json.JsonObjectBuilder;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A rule that only divides the users among variants by fixed weights: a {@code fractional}. The hash of a user is a point on a line,
+ * and each share is a section of it. So users keep their variant as long as its sections only grow.
+ *
+ * @param bucketing the rule that identifies the user; empty for the targeting key
+ */
+record Split(Optional<Node> bucketing, List<Share> shares) {
+    private static final String OPERATION = "fractional";
+    private static final int ALL_PERCENT = 100;
+
+    record Share(String variant, long weight) {}
+
+    /** Returns a split in which no user has the variant yet. */
+    static Split without(String variant, String other) {
+        return new Split(Optional.empty(), List.of(new Share(variant, 0), new Share(other, ALL_PERCENT)));
+    }
+
+    /** Returns empty for other rules, also if a variant or a weight is calculated or invalid. */
+    static Optional<Split> of(Node targeting) {
+        var arguments = targeting.get(OPERATION).elements();
+        var bucketing = arguments.stream().findFirst().filter(first -> !first.isList());
+        var shares = new ArrayList<Share>();
+        for (var share : arguments.subList(bucketing.isPresent() ? 1 : 0, arguments.size())) {
+            var parts = share.elements();
+            var weight = parts.size() == 2 && parts.get(1).value() instanceof BigDecimal number
+                    ? Numbers.asInteger(number)
+                    : null;
+            if ((weight == null && parts.size() != 1)
+                    || parts.get(0).isObject()
+                    || parts.get(0).value() == null) {
+                return Optional.empty();
+            }
+            shares.add(new Share(parts.get(0).text(), weight == null ? 1 : Math.max(0, weight)));
+        }
+        return Optional.of(new Split(bucketing, shares))
+                .filter(split -> targeting.members().size() == 1 && split.sum() > 0);
+    }
+
+    /** Returns the variants in the order of their shares. */
+    List<String> variants() {
+        return shares.stream().map(Share::variant).distinct().toList();
+    }
+
+    /**
+     * Returns a split in which a percentage of the users has the variant, and the rest has the other one. If the percentage rises, no
+     * user loses the variant. If it falls, no user gains it.
+     */
+    Split with(String variant, int percent, String other) {
+        // In these units, both the old sections and one percent are whole numbers.
+        var sections = new ArrayList<Share>();
+        shares.forEach(share ->
+                add(sections, share.variant().equals(variant) ? variant : other, share.weight() * ALL_PERCENT));
+        if (!variants().contains(variant)) {
+            sections.add(0, new Share(variant, 0));
+        }
+        if (sections.size() == 1) {
+            sections.add(new Share(other, 0));
+        }
+        long missing = percent * sum() - weightOf(variant) * ALL_PERCENT;
+        grow(sections, missing > 0 ? variant : other, Math.abs(missing));
+        // The sum becomes 100 if that is exact.
+        var unit = sections.stream()
+                .map(share -> BigInteger.valueOf(share.weight()))
+                .reduce(BigInteger.valueOf(sum()), BigInteger::gcd);
+        var changed = new Split(
+                bucketing,
+                sections.stream()
+                        .map(share -> new Share(share.variant(), share.weight() / unit.longValue()))
+                        .toList());
+        if (changed.sum() > Integer.MAX_VALUE) {
+            throw new CommandFailure(
+                    ExitCodes.REFUSED,
+                    "the weights of the flag are too large to keep each user's variant at " + percent
+                            + " %; change them with 'concord flag put'");
+        }
+        return changed;
+    }
+
+    /** Appends a section, or extends the last one. So the two variants alternate. */
+    private static void add(List<Share> sections, String variant, long weight) {
+        int last = sections.size() - 1;
+        boolean isSame = last >= 0 && sections.get(last).variant().equals(variant);
+        sections.add(new Share(variant, weight + (isSame ? sections.remove(last).weight() : 0)));
+    }
+
+    /** Moves the borders between alternating sections, so that those of the variant gain this weight. */
+    private static void grow(List<Share> sections, String variant, long weight) {
+        long left = weight;
+        for (int i = 0; i < sections.size(); i++) {
+            var giver = sections.get(i);
+            if (!giver.variant().equals(variant)) {
+                long moved = Math.min(left, giver.weight());
+                int neighbour = i == 0 ? 1 : i - 1;
+                sections.set(i, new Share(giver.variant(), giver.weight() - moved));
+                sections.set(
+                        neighbour, new Share(variant, sections.get(neighbour).weight() + moved));
+                left -= moved;
+            }
+        }
+    }
+
+    private long sum() {
+        return shares.stream().mapToLong(Share::weight).sum();
+    }
+
+    private long weightOf(String variant) {
+        return shares.stream()
+                .filter(share -> share.variant().equals(variant))
+                .mapToLong(Share::weight)
+                .sum();
+    }
+
+    JsonObjectBuilder json() {
+        var arguments = Json.createArrayBuilder();
+        bucketing.ifPresent(rule -> arguments.add(NodeJson.of(rule)));
+        shares.forEach(share ->
+                arguments.add(Json.createArrayBuilder().add(share.variant()).add(share.weight())));
+        return Json.createObjectBuilder().add(OPERATION, arguments);
+    }
+
+    /** Returns the percentages for people. */
+    @Override
+    public String toString() {
+        return variants().stream()
+                .map(variant -> variant + " " + percentOf(variant) + " %")
+                .collect(Collectors.joining(", "));
+    }
+
+    private String percentOf(String variant) {
+        return BigDecimal.valueOf(weightOf(variant) * ALL_PERCENT)
+                .divide(BigDecimal.valueOf(sum()), new MathContext(5))
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+}
