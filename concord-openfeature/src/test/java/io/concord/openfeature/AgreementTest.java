@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the provider with the answers that flagd has given for generated rules. The file describes its format. */
 class AgreementTest {
-    private static final Path ANSWERS =
-            Path.of("src/test/resources/flagd-answers.txt");
+    private static final Path ANSWERS = Path.of("src/test/resources/flagd-answers.txt");
     private static final String FLAG = """
             {"state": "ENABLED", "variants": {"a": "a", "b": "b", "c": "c", "d": "d", "true": "t", "false": "f"},
              "defaultVariant": "d", "targeting": %s}""";

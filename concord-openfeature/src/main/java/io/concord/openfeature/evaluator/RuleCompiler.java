@@ -123,9 +123,7 @@ record RuleCompiler(SharedRules shared, Consumer<Mistake> mistakes) {
 
     private static List<?> missing(List<?> names, @Nullable Object data) {
         var all = !names.isEmpty() && names.get(0) instanceof List<?> list ? list : names;
-        return all.stream()
-                .filter(name -> Facts.find(data, path(name)) == null)
-                .toList();
+        return all.stream().filter(name -> Facts.find(data, path(name)) == null).toList();
     }
 
     private static List<?> missingSome(List<?> arguments, @Nullable Object data) {
