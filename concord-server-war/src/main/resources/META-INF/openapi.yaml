@@ -1348,6 +1348,45 @@ paths:
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
         '504': { $ref: '#/components/responses/Timeout' }
+  /v1/prometheus/targets:
+    get:
+      operationId: listTargets
+      tags: [coordination]
+      summary: Lists the instances of all services as targets for Prometheus
+      x-concord-role: concord-reader
+      description: The address for `http_sd_configs`, the HTTP service discovery of Prometheus.
+      parameters:
+        - $ref: '#/components/parameters/healthy'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200': { $ref: '#/components/responses/Targets' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/prometheus/targets/{name}:
+    parameters:
+      - $ref: '#/components/parameters/serviceName'
+    get:
+      operationId: getTargets
+      tags: [coordination]
+      summary: Lists the instances of a service as targets for Prometheus
+      x-concord-role: concord-reader
+      parameters:
+        - $ref: '#/components/parameters/healthy'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200': { $ref: '#/components/responses/Targets' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
   /v1/tokens:
     get:
       operationId: listTokens
@@ -3653,6 +3692,14 @@ components:
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Instances' }
+    Targets:
+      description: One group for each instance, ordered by service and id. Instances whose address is no host are left out.
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+      content:
+        application/json:
+          schema: { type: array, items: { $ref: '#/components/schemas/TargetGroup' } }
     Registered:
       description: The instance was registered (201), or was registered before (200)
       headers:
@@ -4884,6 +4931,16 @@ components:
       properties:
         revision: { $ref: '#/components/schemas/Count' }
         instances: { type: array, items: { $ref: '#/components/schemas/RegisteredInstance' } }
+    TargetGroup:
+      type: object
+      additionalProperties: false
+      required: [targets, labels]
+      properties:
+        targets: { type: array, items: { type: string }, description: 'The one instance of the group, as `host:port`' }
+        labels:
+          description: The labels that docs/metrics.md lists
+          type: object
+          additionalProperties: { type: string }
     Transaction:
       description: If all comparisons are true, the steps of `then` are executed, otherwise those of `else`.
       type: object

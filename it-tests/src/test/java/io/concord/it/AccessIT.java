@@ -81,6 +81,8 @@ class AccessIT {
             new Endpoint("DELETE", "/v1/elections/access?token=999999999", WRITERS),
             new Endpoint("GET", "/v1/services", ALL),
             new Endpoint("GET", "/v1/services/access", ALL),
+            new Endpoint("GET", "/v1/prometheus/targets", ALL),
+            new Endpoint("GET", "/v1/prometheus/targets/access", ALL),
             new Endpoint("PUT", "/v1/services/access/1", WRITERS, List.of(415)),
             new Endpoint("DELETE", "/v1/services/access/1", WRITERS),
             new Endpoint("GET", "/v1/tokens", ADMINS),

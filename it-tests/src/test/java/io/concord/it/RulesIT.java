@@ -110,6 +110,10 @@ class RulesIT {
         assertForbidden(umbrella.sendJson("PUT", "/v1/services/acme/1", instance));
         assertForbidden(umbrella.send("GET", "/v1/services/acme", null));
         assertForbidden(acme.send("GET", "/v1/services", null));
+        assertThat(Client.text(acme.send("GET", "/v1/prometheus/targets/acme", null)))
+                .contains("a:1");
+        assertForbidden(umbrella.send("GET", "/v1/prometheus/targets/acme", null));
+        assertForbidden(acme.send("GET", "/v1/prometheus/targets", null));
 
         // Permission to read a lock is enough for its fence.
         var shared = Client.json(admin("n1").post("/v1/locks/shared")).getString("fence");

@@ -38,6 +38,9 @@ public final class Routes {
     /** The instances of all services; those of one service are at {@code /v1/services/{name}}. */
     public static final String SERVICES = "/v1/services";
 
+    /** The instances of all services as targets for Prometheus; those of one service are at {@code /{name}} below it. */
+    public static final String PROMETHEUS_TARGETS = "/v1/prometheus/targets";
+
     /** All tokens that Concord issued; one token is {@code /v1/tokens/{id}}. */
     public static final String TOKENS = "/v1/tokens";
 

@@ -22,6 +22,7 @@ import io.concord.server.http.locks.ElectionResource;
 import io.concord.server.http.locks.LockResource;
 import io.concord.server.http.locks.SemaphoreResource;
 import io.concord.server.http.locks.ServiceResource;
+import io.concord.server.http.locks.TargetResource;
 import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.problems.ProblemWriter;
 import jakarta.json.JsonValue;
@@ -65,7 +66,8 @@ final class Resources {
             ElectionResource.class,
             LockResource.class,
             SemaphoreResource.class,
-            ServiceResource.class);
+            ServiceResource.class,
+            TargetResource.class);
 
     static final List<Class<?>> PROVIDERS = List.of(
             AdmissionFilter.class, AuditFilter.class, EntryWriter.class, FailureMapper.class, ProblemWriter.class);

@@ -1,16 +1,11 @@
 package io.concord.server.http.locks;
 
-import io.concord.core.access.Permission;
-import io.concord.core.access.Verb;
-import io.concord.core.format.Utf8;
 import io.concord.core.model.Comparison;
 import io.concord.core.model.CoordinationName;
-import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
-import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Value;
@@ -19,14 +14,12 @@ import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.core.state.KeyspaceView;
 import io.concord.server.config.NodeConfig;
-import io.concord.server.http.entries.EntryJson;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.ExpiryParameters;
-import io.concord.server.http.entries.StoreResource;
 import io.concord.server.http.json.JsonBody;
 import io.concord.server.http.json.JsonMembers;
-import io.concord.server.json.JsonText;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
@@ -52,54 +45,32 @@ import java.util.concurrent.CompletionStage;
 /** Services and their instances. An instance is an entry that expires unless the instance registers again. */
 @Path(Routes.SERVICES)
 @Dependent
-public class ServiceResource extends StoreResource {
-    private static final String PREFIX = "services/";
+public class ServiceResource extends InstanceResource {
     private static final long TTL_MILLIS = 15_000;
     private static final int BODY_BYTES_MAX = 64 * 1024;
-    private static final int PORT_MAX = 65_535;
-    private static final String ADDRESS = "address";
-    private static final String PORT = "port";
-    private static final String METADATA = "metadata";
-    private static final Set<String> READ =
-            Set.of(QueryParameters.TIMEOUT, QueryParameters.CONSISTENCY, QueryParameters.HEALTHY);
     private static final Set<String> REGISTER =
             Set.of(QueryParameters.TIMEOUT, QueryParameters.TTL, QueryParameters.LEASE);
-
-    private final EntryJson entries;
 
     @Inject
     public ServiceResource(StoreService store, NodeConfig config) {
         super(store, config);
-        this.entries = new EntryJson(store, Optional.empty());
     }
 
     /** Lists the instances of all services. */
     @GET
     public CompletionStage<Response> list() {
-        return instances(PREFIX);
+        return instances(Optional.empty(), ServiceResource::listed);
     }
 
     /** Lists the instances of one service. */
     @GET
     @Path("{name}")
     public CompletionStage<Response> get(@PathParam("name") String service) {
-        return instances(PREFIX + CoordinationName.ofPath(service) + "/");
+        return instances(Optional.of(service), ServiceResource::listed);
     }
 
-    private CompletionStage<Response> instances(String prefix) {
-        var query = query(READ);
-        var healthy = query.flag(QueryParameters.HEALTHY);
-        var keys = KeyRange.prefix(prefix);
-        return requests.view(request, query, Permission.of(Verb.READ, Namespace.DEFAULT, keys))
-                .thenApply(view -> {
-                    var instances = Json.createArrayBuilder();
-                    for (var entry : view.range(Namespace.DEFAULT, keys)) {
-                        if (!healthy || isRenewed(entry)) {
-                            described(entry).ifPresent(instances::add);
-                        }
-                    }
-                    return EntryResponses.listed(view, "instances", instances);
-                });
+    private static Response listed(KeyspaceView view, List<JsonObject> instances) {
+        return EntryResponses.listed(view, "instances", Json.createArrayBuilder(instances));
     }
 
     /**
@@ -124,8 +95,8 @@ public class ServiceResource extends StoreResource {
                 List.of(new DataOperation.Put(at, value, Precondition.none(), expiry, false)));
         return carryOut(write, registration, subject(id), (DataOutcome.Executed executed) -> {
             var registered = Json.createObjectBuilder()
-                    .add("service", CoordinationName.decode(service))
-                    .add("id", CoordinationName.decode(id))
+                    .add(SERVICE, CoordinationName.decode(service))
+                    .add(ID, CoordinationName.decode(id))
                     .addAll(Json.createObjectBuilder(instance));
             return EntryResponses.json(registered, executed.revision())
                     .status(isNew(executed) ? Response.Status.CREATED : Response.Status.OK);
@@ -171,26 +142,5 @@ public class ServiceResource extends StoreResource {
 
     private static boolean isNew(DataOutcome.Executed executed) {
         return executed.outcomes().get(0) instanceof DataOutcome.Written written && written.version() == 1;
-    }
-
-    /** Returns whether the instance must renew its registration. Such an instance disappears when it stops. */
-    private static boolean isRenewed(Entry entry) {
-        return entry.lifetime().hasDeadline() || entry.lifetime().hasLease();
-    }
-
-    /** Returns the instance; empty if its entry was written by other means and has another form. */
-    private Optional<JsonObject> described(Entry entry) {
-        var name = entry.key().text().substring(PREFIX.length()).split("/", 2);
-        return Utf8.decode(entry.value().toByteArray())
-                .flatMap(JsonText::parseFaithfully)
-                .filter(value -> name.length == 2 && value instanceof JsonObject)
-                .map(value -> {
-                    var instance = Json.createObjectBuilder()
-                            .add("service", CoordinationName.decode(name[0]))
-                            .add("id", CoordinationName.decode(name[1]))
-                            .addAll(Json.createObjectBuilder((JsonObject) value))
-                            .add("healthy", isRenewed(entry));
-                    return entries.addExpiry(instance, entry).build();
-                });
     }
 }
