@@ -10,11 +10,13 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -29,9 +31,10 @@ final class FoundServices implements Services {
     private final ConcordClient client;
     private final Set<Presence> presences = ConcurrentHashMap.newKeySet();
 
-    /** Copies of the entries of those services that were asked for, by their prefix. */
-    private final Map<String, CompletableFuture<AtomicReference<Map<String, Entry<String>>>>> copies =
-            new ConcurrentHashMap<>();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    /** The instances of those services that were asked for, by their prefix. */
+    private final Map<String, CompletableFuture<AtomicReference<List<Instance>>>> copies = new ConcurrentHashMap<>();
 
     FoundServices(ConcordClient client) {
         this.client = client;
@@ -47,20 +50,25 @@ final class FoundServices implements Services {
 
     @Override
     public CompletableFuture<List<Instance>> instancesAsync(String service) {
-        return current(prefix(service)).thenApply(FoundServices::instances);
+        return current(prefix(service));
     }
 
     @Override
     public CompletableFuture<Set<String>> namesAsync() {
         return current(PREFIX)
-                .thenApply(entries -> instances(entries).stream()
-                        .map(Instance::service)
-                        .collect(Collectors.toCollection(TreeSet::new)));
+                .thenApply(instances ->
+                        instances.stream().map(Instance::service).collect(Collectors.toCollection(TreeSet::new)));
     }
 
     @Override
     public CompletableFuture<Registration> observeAsync(String service, Consumer<List<Instance>> observer) {
         return client.entries().observeAsync(prefix(service), entries -> observer.accept(instances(entries)));
+    }
+
+    @Override
+    public Registration onChange(Runnable listener) {
+        listeners.add(Objects.requireNonNull(listener, "listener"));
+        return client.registrations().add(() -> CompletableFuture.completedFuture(listeners.remove(listener)));
     }
 
     /** Registers all instances again, without waiting for their next renewal. */
@@ -69,16 +77,32 @@ final class FoundServices implements Services {
                 presences.stream().map(Presence::renewNow).toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<Map<String, Entry<String>>> current(String prefix) {
+    private CompletableFuture<List<Instance>> current(String prefix) {
         return copies.compute(
                         prefix,
                         (key, before) -> before == null || before.isCompletedExceptionally() ? follow(key) : before)
                 .thenApply(AtomicReference::get);
     }
 
-    private CompletableFuture<AtomicReference<Map<String, Entry<String>>>> follow(String prefix) {
-        var latest = new AtomicReference<Map<String, Entry<String>>>(Map.of());
-        return client.entries().observeAsync(prefix, latest::set).thenApply(registration -> latest);
+    private CompletableFuture<AtomicReference<List<Instance>>> follow(String prefix) {
+        var latest = new AtomicReference<List<Instance>>();
+        return client.entries()
+                .observeAsync(prefix, entries -> {
+                    var instances = instances(entries);
+                    var before = latest.getAndSet(instances);
+                    if (before != null && !before.equals(instances)) {
+                        listeners.forEach(FoundServices::inform);
+                    }
+                })
+                .thenApply(registration -> latest);
+    }
+
+    private static void inform(Runnable listener) {
+        try {
+            listener.run();
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "a listener for changes of services has failed", e);
+        }
     }
 
     private static String prefix(String service) {

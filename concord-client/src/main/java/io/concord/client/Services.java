@@ -44,4 +44,11 @@ public interface Services {
 
     /** Like {@link #observe}. */
     CompletableFuture<Registration> observeAsync(String service, Consumer<List<Instance>> observer);
+
+    /**
+     * Calls a listener whenever the client has updated a list that it keeps in memory: that of {@link #names} when any instance of
+     * any service has changed, and that of {@link #instances} for each service. The client keeps a list only after the first call
+     * that asks for it. The listener runs on the thread of a watch, so it must return quickly.
+     */
+    Registration onChange(Runnable listener);
 }

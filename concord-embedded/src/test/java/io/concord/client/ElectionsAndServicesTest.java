@@ -123,4 +123,20 @@ class ElectionsAndServicesTest {
         assertThat(other.services().instances("cart")).containsExactly(second);
         fault.close();
     }
+
+    @Test
+    void a_listener_sees_the_updated_list_even_if_another_listener_fails() {
+        var services = other.services();
+        var sizes = new CopyOnWriteArrayList<Integer>();
+        services.onChange(() -> {
+            throw new IllegalStateException("a defect of the application");
+        });
+        services.onChange(() -> sizes.add(services.instances("cart").size()));
+        services.onChange(() -> sizes.add(-1)).close();
+        assertThat(services.instances("cart")).isEmpty();
+
+        concord.services().register(new Instance("cart", "10.0.0.7", 8080)).close();
+
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(sizes).containsExactly(1, 0));
+    }
 }
