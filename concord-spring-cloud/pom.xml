@@ -12,6 +12,11 @@
   <name>Concord for Spring Cloud</name>
   <description>Service discovery and registration for Spring Cloud.</description>
 
+  <properties>
+    <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
+    <spring-cloud-gateway-4.version>4.3.5</spring-cloud-gateway-4.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <!-- First, so that all modules use the same JUnit. -->
@@ -37,7 +42,7 @@
       <groupId>io.concord</groupId>
       <artifactId>concord-client</artifactId>
     </dependency>
-    <!-- Configures the client. Without these libraries, it leaves the caches of the application alone. -->
+    <!-- Configures the client. Without the adapter, it leaves the caches of the application alone. -->
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-spring-boot-autoconfigure</artifactId>
@@ -46,10 +51,6 @@
           <groupId>io.concord</groupId>
           <artifactId>concord-spring-adapter</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-cache</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -57,11 +58,39 @@
       <artifactId>spring-cloud-commons</artifactId>
       <version>${spring-cloud-commons.version}</version>
     </dependency>
-    <!-- Optional: only web applications register. -->
+    <!-- Optional: the module works with those of these libraries that the application has. -->
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-loadbalancer</artifactId>
+      <version>${spring-cloud-commons.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-web-server</artifactId>
+      <artifactId>spring-boot-actuator</artifactId>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-starter-loadbalancer</artifactId>
+      <version>${spring-cloud-commons.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
+      <version>${spring-cloud-gateway.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -82,6 +111,44 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>spring-boot-3</id>
+            <phase>test</phase>
+            <configuration>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-web</artifactId>
+                  <version>${spring-boot-3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-webflux</artifactId>
+                  <version>${spring-boot-3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-starter-actuator</artifactId>
+                  <version>${spring-boot-3.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-starter-loadbalancer</artifactId>
+                  <version>${spring-cloud-commons-4.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
+                  <version>${spring-cloud-gateway-4.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

@@ -238,7 +238,7 @@ class DocumentsTest {
 
     /** {@code JavaClientIT} runs the code of other pages. */
     @ParameterizedTest
-    @ValueSource(strings = {"docs/sessions.md", "docs/spring.md", "docs/spring-coordination.md"})
+    @ValueSource(strings = {"docs/sessions.md", "docs/spring.md", "docs/spring-coordination.md", "docs/discovery.md"})
     void all_code_for_spring_is_part_of_compiled_classes(String document) throws IOException {
         var compiled = new ArrayList<String>();
         for (var file : sources("(?:main|test)")) {

@@ -2,21 +2,29 @@ package io.concord.spring.cloud;
 
 import io.concord.client.Concord;
 import io.concord.spring.boot.ConcordConnectionAutoConfiguration;
+import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.client.CommonsClientAutoConfiguration;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
+import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
+import org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
-import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationProperties;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.cloud.commons.util.UtilAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Primary;
+import org.springframework.core.env.Environment;
 
 /**
  * Registers the application in Concord and finds others there. The switches of Spring Cloud apply: {@code
@@ -24,9 +32,14 @@ import org.springframework.context.annotation.Configuration;
  * spring.cloud.service-registry.auto-registration.enabled}.
  */
 @AutoConfiguration(
-        after = {ConcordConnectionAutoConfiguration.class, UtilAutoConfiguration.class},
+        after = {
+            ConcordConnectionAutoConfiguration.class,
+            UtilAutoConfiguration.class,
+            ApplicationAvailabilityAutoConfiguration.class
+        },
         before = {
             CommonsClientAutoConfiguration.class,
+            ReactiveCommonsClientAutoConfiguration.class,
             ServiceRegistryAutoConfiguration.class,
             SimpleDiscoveryClientAutoConfiguration.class
         })
@@ -44,6 +57,38 @@ public final class ConcordDiscoveryAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnReactiveDiscoveryEnabled
+    static class ReactiveDiscovery {
+        @Bean
+        @ConditionalOnMissingBean
+        ConcordReactiveDiscoveryClient concordReactiveDiscoveryClient(Concord concord, Environment environment) {
+            // The second prefix is that of Gateway before 4.3, which 4.3 still reads.
+            var hasLocator = Stream.of("spring.cloud.gateway.server.webflux", "spring.cloud.gateway")
+                    .anyMatch(prefix ->
+                            environment.getProperty(prefix + ".discovery.locator.enabled", Boolean.class, false));
+            return new ConcordReactiveDiscoveryClient(concord, hasLocator);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(name = "concord.discovery.heartbeat-events", matchIfMissing = true)
+    static class Events {
+        @Bean
+        Heartbeats concordHeartbeats(Concord concord, ApplicationEventPublisher events) {
+            return new Heartbeats(concord, events);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager")
+    static class LoadBalancer {
+        @Bean
+        static LoadBalancerCacheBypass concordLoadBalancerCacheBypass() {
+            return new LoadBalancerCacheBypass();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
     @ConditionalOnProperty(name = "spring.cloud.service-registry.enabled", matchIfMissing = true)
     static class Registry {
         @Bean
@@ -54,17 +99,30 @@ public final class ConcordDiscoveryAutoConfiguration {
 
         @Configuration(proxyBeanMethods = false)
         @ConditionalOnProperty(name = "spring.cloud.service-registry.auto-registration.enabled", matchIfMissing = true)
-        @EnableConfigurationProperties(AutoServiceRegistrationProperties.class)
         static class Automatic {
+            /** A fallback, because an application may have defined a registration of its own. */
+            @Bean
+            @Fallback
+            OwnRegistration concordOwnRegistration(
+                    Environment environment, ConcordDiscoveryProperties properties, InetUtils network) {
+                return new OwnRegistration(environment, properties, network);
+            }
+
             @Bean
             @ConditionalOnMissingBean
             ConcordAutoServiceRegistration concordAutoServiceRegistration(
                     ApplicationContext context,
                     ConcordServiceRegistry registry,
-                    AutoServiceRegistrationProperties automatic,
-                    ConcordDiscoveryProperties properties,
-                    InetUtils network) {
-                return new ConcordAutoServiceRegistration(context, registry, automatic, properties, network);
+                    OwnRegistration own,
+                    ConcordDiscoveryProperties properties) {
+                return new ConcordAutoServiceRegistration(context, registry, own, properties);
+            }
+
+            @Bean
+            @Primary
+            OwnServiceRegistry concordOwnServiceRegistry(
+                    ConcordServiceRegistry registry, ConcordAutoServiceRegistration application) {
+                return new OwnServiceRegistry(registry, application);
             }
         }
     }

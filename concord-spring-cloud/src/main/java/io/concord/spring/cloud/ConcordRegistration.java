@@ -3,7 +3,6 @@ package io.concord.spring.cloud;
 import io.concord.client.Instance;
 import java.net.URI;
 import java.util.Map;
-import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
 /**
@@ -22,9 +21,10 @@ public record ConcordRegistration(Instance instance) implements Registration {
         return instance.service();
     }
 
+    /** Returns the address as the host of a URI: an IPv6 address has brackets. */
     @Override
     public String getHost() {
-        return instance.address();
+        return Hosts.inUri(instance.address());
     }
 
     @Override
@@ -39,7 +39,7 @@ public record ConcordRegistration(Instance instance) implements Registration {
 
     @Override
     public URI getUri() {
-        return ServiceInstance.createUri(this);
+        return URI.create((isSecure() ? "https://" : "http://") + getHost() + ":" + getPort());
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.concord.client.Instance;
 import io.concord.client.Registration;
 import io.concord.client.Services;
 import java.lang.System.Logger.Level;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -31,17 +33,19 @@ public final class ConcordServiceRegistry implements ServiceRegistry<ConcordRegi
     }
 
     @Override
-    public void register(@Nullable ConcordRegistration registration) {
+    public synchronized void register(@Nullable ConcordRegistration registration) {
         if (registration != null) {
             var added = new Presence(registration.instance());
-            if (present.putIfAbsent(registration.instance(), added) == null) {
+            if (!present.containsKey(registration.instance())) {
                 added.begin();
+                present.put(registration.instance(), added);
             }
         }
     }
 
+    /** Returns when the cluster has removed the instance, or when the timeout of the client is over. */
     @Override
-    public void deregister(@Nullable ConcordRegistration registration) {
+    public synchronized void deregister(@Nullable ConcordRegistration registration) {
         if (registration != null) {
             var removed = present.remove(registration.instance());
             if (removed != null) {
@@ -56,16 +60,25 @@ public final class ConcordServiceRegistry implements ServiceRegistry<ConcordRegi
         present.keySet().forEach(instance -> deregister(new ConcordRegistration(instance)));
     }
 
-    /** Registers an instance for the status {@code UP}, and removes it for {@code OUT_OF_SERVICE}. */
+    /** Registers an instance for the status {@code UP}, and removes it for {@code OUT_OF_SERVICE} or {@code DOWN}. */
     @Override
     public void setStatus(ConcordRegistration registration, String status) {
-        switch (status) {
-            case UP -> register(registration);
-            case OUT_OF_SERVICE -> deregister(registration);
+        if (isUp(status)) {
+            register(registration);
+        } else {
+            deregister(registration);
+        }
+    }
+
+    /** @throws IllegalArgumentException if the status is unknown */
+    static boolean isUp(String status) {
+        return switch (status.toUpperCase(Locale.ROOT)) {
+            case UP -> true;
+            case OUT_OF_SERVICE, "DOWN" -> false;
             default ->
                 throw new IllegalArgumentException(
                         "the status is '" + status + "'; it must be " + UP + " or " + OUT_OF_SERVICE);
-        }
+        };
     }
 
     @Override
@@ -78,8 +91,8 @@ public final class ConcordServiceRegistry implements ServiceRegistry<ConcordRegi
     /** An instance that is registered as soon as the cluster answers, until it is removed. */
     private final class Presence {
         private final Instance instance;
-        private @Nullable Registration registration;
-        private boolean ended;
+        private CompletableFuture<Registration> attempt = CompletableFuture.failedFuture(new CancellationException());
+        private volatile boolean ended;
 
         Presence(Instance instance) {
             this.instance = instance;
@@ -87,29 +100,27 @@ public final class ConcordServiceRegistry implements ServiceRegistry<ConcordRegi
 
         synchronized void begin() {
             if (!ended) {
-                services.registerAsync(instance).whenComplete(this::begun);
+                attempt = services.registerAsync(instance);
+                attempt.whenComplete((registration, failure) -> {
+                    if (failure != null && !ended) {
+                        retry(failure);
+                    }
+                });
             }
         }
 
-        private synchronized void begun(@Nullable Registration begun, @Nullable Throwable failure) {
-            registration = begun;
-            if (failure != null) {
-                LOG.log(
-                        Level.WARNING,
-                        "the instance '" + instance.id() + "' of the service '" + instance.service()
-                                + "' is not registered yet: " + failure.getMessage());
-                CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS)
-                        .execute(this::begin);
-            } else if (ended) {
-                end();
-            }
+        private void retry(Throwable failure) {
+            LOG.log(
+                    Level.WARNING,
+                    "the instance '" + instance.id() + "' of the service '" + instance.service()
+                            + "' is not registered yet: " + failure.getMessage());
+            CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS).execute(this::begin);
         }
 
+        /** Waits for a registration that is under way. A late removal would also remove the next registration. */
         synchronized void end() {
             ended = true;
-            if (registration != null) {
-                registration.close();
-            }
+            attempt.exceptionally(failure -> () -> {}).join().close();
         }
     }
 }

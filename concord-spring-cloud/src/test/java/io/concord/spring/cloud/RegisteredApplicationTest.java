@@ -10,11 +10,8 @@ import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.SpringApplication;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
 
 /** Tests applications that register and find each other, without any code of their own. */
 @ConcordTest
@@ -22,31 +19,22 @@ class RegisteredApplicationTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final EmbeddedConcord store;
+    private final Applications applications;
     private final ConfigurableApplicationContext shop;
 
     RegisteredApplicationTest(EmbeddedConcord store) {
         this.store = store;
+        applications = new Applications(store);
         shop = start("shop", "--concord.discovery.address=localhost", "--concord.discovery.metadata.zone=a");
     }
 
-    @EnableAutoConfiguration
-    @Configuration(proxyBeanMethods = false)
-    static class Application {}
-
     private ConfigurableApplicationContext start(String name, String... arguments) {
-        var application = new SpringApplication(Application.class);
-        var all = new String[arguments.length + 4];
-        System.arraycopy(arguments, 0, all, 4, arguments.length);
-        all[0] = "--spring.application.name=" + name;
-        all[1] = "--server.address=127.0.0.1";
-        all[2] = "--server.port=0";
-        all[3] = "--concord.client.endpoints=" + store.address();
-        return application.run(all);
+        return applications.start(name, arguments);
     }
 
     @AfterEach
     void close() {
-        shop.close();
+        applications.close();
     }
 
     private static DiscoveryClient discovery(ConfigurableApplicationContext application) {
