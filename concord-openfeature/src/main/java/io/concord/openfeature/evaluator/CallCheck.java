@@ -69,6 +69,8 @@ record CallCheck(Call call, Consumer<Mistake> mistakes) {
                 && text.startsWith(Facts.OF_FLAGD + ".")
                 && !VARIABLES_OF_FLAGD.contains(text)) {
             mistakes.accept(Mistake.unknown(name, "variable", text, VARIABLES_OF_FLAGD));
+        } else if (!name.isObject() && !name.text().equals(name.text().strip())) {
+            report(name, "the attribute '" + name.text() + "' begins or ends with a blank; remove it");
         }
     }
 

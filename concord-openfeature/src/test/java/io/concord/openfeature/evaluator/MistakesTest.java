@@ -64,6 +64,7 @@ class MistakesTest {
             {'if': [{'in': [{'var': 'a'}, 'DE', 'FR']}, 'on']}   | true  | 'in' takes 2 arguments, but has 3
             {'if': [{'in': [{'var': 'a'}, 7]}, 'on']}            | true  | must be a list or a text
             {'if': [{'ends_with': [{'var': 'a'}, ['b']]}, 'on']} | true  | compares texts, but has a list
+            {'if': [{'var': 'email '}, 'on']}                    | true  | 'email ' begins or ends with a blank
             {'if': [{'var': '$flagd.flagkey'}, 'on']}            | true  | unknown variable '$flagd.flagkey'
             {'if': [{'sem_ver': ['1', '==', '1']}, 'on']}        | true  | unknown relation '=='
             {'if': [{'sem_ver': ['1', '=', '1.x']}, 'on']}       | true  | '1.x' is not a version
