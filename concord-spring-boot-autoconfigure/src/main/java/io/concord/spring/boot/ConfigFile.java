@@ -25,6 +25,9 @@ import org.springframework.util.ClassUtils;
 
 /** An entry that holds a whole file, in YAML or as properties. Boot's own loaders read it. */
 record ConfigFile(String key, String text, boolean isYaml) {
+    /** Stands for the content of a file that is not UTF-8. No decoded text has half of a surrogate pair. */
+    static final String NOT_TEXT = "\uD800";
+
     private static final String ACTIVATE = "spring.config.activate.";
     private static final String NO_BREAK_SPACE = "\u00A0";
     private static final Pattern FIRST_LINE = Pattern.compile("(?m)^[ \\t]*+(?!#|!|---)(\\S.*)");
@@ -62,6 +65,9 @@ record ConfigFile(String key, String text, boolean isYaml) {
     }
 
     private List<PropertySource<?>> load() {
+        if (text.equals(NOT_TEXT)) {
+            throw invalid("is not text in UTF-8; save it as UTF-8");
+        }
         if (isYaml
                 && !ClassUtils.isPresent("org.yaml.snakeyaml.Yaml", YamlPropertySourceLoader.class.getClassLoader())) {
             throw invalid("needs org.yaml:snakeyaml on the class path");

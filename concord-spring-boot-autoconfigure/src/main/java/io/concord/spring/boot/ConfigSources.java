@@ -31,6 +31,11 @@ record ConfigSources(ConfigImport resource, Map<String, ConfigEntry> entries) {
     /** Boot drops other characters from a name, so that different names would be equal. */
     private static final Pattern RELAXED_NAME = Pattern.compile("([\\w.-]++|\\[[^]]*+])++");
 
+    /** Returns whether an entry is read as a file while its profile is active. */
+    static boolean isFile(String name) {
+        return FILE.matcher(name.replaceFirst("^%[^.]+\\.", "")).matches();
+    }
+
     /** @throws InvalidConfigException if a file of an active profile is invalid */
     List<MapPropertySource> read() {
         return Stream.concat(Stream.of(""), resource.profiles().stream())

@@ -1,5 +1,7 @@
 package io.concord.spring.boot;
 
+import io.concord.client.config.ConfigChange;
+import io.concord.client.config.ConfigListener;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +61,17 @@ final class ImportedConfigs implements AutoCloseable {
 
     private ImportedPrefix connect(ConfigImport resource) {
         var prefix = new ImportedPrefix(resource);
-        prefix.config().addListener(changes -> advance(prefix));
+        prefix.config().addListener(new ConfigListener() {
+            @Override
+            public void changed(List<ConfigChange> changes) {
+                advance(prefix);
+            }
+
+            @Override
+            public void notTextChanged() {
+                advance(prefix);
+            }
+        });
         return prefix;
     }
 

@@ -30,8 +30,17 @@ final class ImportedPrefix {
     ImportedPrefix(ConfigImport resource) {
         this.resource = resource;
         config = resource.open();
-        seen = config.entries();
+        seen = newest(config);
         used = seen;
+    }
+
+    /** Includes the files that are not text, which would otherwise count as deleted with all their properties. */
+    private static Map<String, ConfigEntry> newest(StoredConfig config) {
+        var entries = new HashMap<>(config.entries());
+        config.notText().stream()
+                .filter(ConfigSources::isFile)
+                .forEach(name -> entries.putIfAbsent(name, new ConfigEntry(ConfigFile.NOT_TEXT, 0, "")));
+        return entries;
     }
 
     StoredConfig config() {
@@ -64,7 +73,7 @@ final class ImportedPrefix {
      * @return empty if nothing can change
      */
     Optional<ConfigState> advance(Function<List<MapPropertySource>, ConfigState> prepare) {
-        var newest = config.entries();
+        var newest = newest(config);
         var changed = changed(seen, newest);
         seen = newest;
         if (changed.isEmpty()) {

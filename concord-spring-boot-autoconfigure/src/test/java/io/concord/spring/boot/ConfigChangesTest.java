@@ -1,9 +1,11 @@
 package io.concord.spring.boot;
 
 import static io.concord.spring.boot.ConfiguredShop.DELETED;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.concord.client.Codec;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
@@ -87,6 +89,23 @@ class ConfigChangesTest {
             shop.change("application.yaml", "password: second");
             assertThat(resolve(context, "${user} ${password} ${banner}")).isEqualTo("bob second sale");
             assertThat(configs.states().get(ConfiguredShop.PREFIX)).containsEntry("stale", false);
+        }
+    }
+
+    @Test
+    void a_file_in_another_encoding_keeps_its_last_properties(EmbeddedConcord store, CapturedOutput log) {
+        shop.put("application.properties", "city=Bern");
+        try (var context = shop.start()) {
+            store.connect()
+                    .entries()
+                    .as(Codec.BYTES)
+                    .put(ConfiguredShop.PREFIX + "application.properties", "city=Zürich".getBytes(ISO_8859_1));
+            shop.awaitApplication();
+            assertThat(resolve(context, "${city}")).isEqualTo("Bern");
+            assertThat(log).contains("entry 'config/shop/application.properties' is not text in UTF-8");
+
+            shop.change("application.properties", DELETED);
+            assertThat(context.getEnvironment().getProperty("city")).isNull();
         }
     }
 
