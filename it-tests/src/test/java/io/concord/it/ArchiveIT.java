@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Runs Concord from the release archive, as on a machine with a JDK and without a checkout. */
 @Tag("long")
 class ArchiveIT {
-    /** 75 MB for Open Liberty, the server and the command line, and 9 MB for the embedded server of {@code dev --embedded}. */
-    private static final long BYTES_MAX = 84_000_000;
-
+    private static final long BYTES_MAX = 75_000_000;
     private static final String DOCUMENTED = "concord-0.1.0";
 
     /** 20 MiB in blocks of 512 bytes: more than a file of the log has. */
