@@ -51,7 +51,8 @@ final class JavaApi {
             "io.concord.jcache.processor",
             "io.concord.jcache.settings",
             "io.concord.jcache.spi",
-            "io.concord.jcache.transport");
+            "io.concord.jcache.transport",
+            "io.concord.openfeature.evaluator");
 
     /** Interfaces that users call but do not implement. They may get new methods. */
     private static final Set<String> IMPLEMENTED_HERE = Set.of(
