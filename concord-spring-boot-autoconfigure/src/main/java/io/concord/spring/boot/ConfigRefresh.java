@@ -4,6 +4,8 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Set;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.TypeMismatchException;
+import org.springframework.beans.factory.BeanExpressionException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
@@ -15,6 +17,8 @@ import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEven
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.validation.FieldError;
 
 /**
@@ -28,7 +32,7 @@ final class ConfigRefresh implements SmartInitializingSingleton, ApplicationList
     private final ImportedConfigs configs;
     private final ConfigUsers users;
 
-    /** The event after a commit, for which the beans are already bound. */
+    /** The event after a commit. This class binds only the beans that use its properties. */
     static final class Commit extends EnvironmentChangeEvent {
         private static final long serialVersionUID = 1;
 
@@ -50,23 +54,32 @@ final class ConfigRefresh implements SmartInitializingSingleton, ApplicationList
 
     @Override
     public void onApplicationEvent(EnvironmentChangeEvent event) {
-        if (!(event instanceof Commit)) {
+        if (!(event instanceof Commit commit)) {
             configs.afterRefresh();
+        } else if (context.equals(commit.getSource())) {
+            users.of(commit.getKeys()).stream()
+                    .filter(bean -> !users.isRefreshScoped(bean))
+                    .forEach(bean -> rebind(bean, commit.getKeys()));
         }
     }
 
-    /** Runs before the rebinder. */
+    /** Runs before the application's listeners and the rebinder, but after libraries that cache properties, such as Jasypt. */
     @Override
     public int getOrder() {
-        return HIGHEST_PRECEDENCE;
+        return HIGHEST_PRECEDENCE + 1;
+    }
+
+    @Override
+    public boolean supportsAsyncExecution() {
+        return false;
     }
 
     private void refresh(Set<String> names) {
-        var beans = users.of(names);
-        beans.stream().filter(bean -> !users.isRefreshScoped(bean)).forEach(bean -> rebind(bean, names));
         publish(new Commit(context, names), names);
         context.getBeanProvider(RefreshScope.class).ifUnique(scope -> {
-            recreate(scope, beans.stream().filter(users::isRefreshScoped).toList());
+            recreate(
+                    scope,
+                    users.of(names).stream().filter(users::isRefreshScoped).toList());
             publish(new RefreshScopeRefreshedEvent(), names);
         });
     }
@@ -127,10 +140,24 @@ final class ConfigRefresh implements SmartInitializingSingleton, ApplicationList
                     LOG.log(Level.WARNING, line + ", because a new value is invalid: " + withoutValues(binding));
                     return false;
                 }
+                if (quotesValue(cause)) {
+                    LOG.log(
+                            Level.WARNING,
+                            line + ", because a new value is invalid: "
+                                    + cause.getClass().getSimpleName());
+                    return false;
+                }
             }
             LOG.log(Level.WARNING, line, e);
             return false;
         }
+    }
+
+    private static boolean quotesValue(Throwable failure) {
+        return failure instanceof PlaceholderResolutionException
+                || failure instanceof TypeMismatchException
+                || failure instanceof ConversionException
+                || failure instanceof BeanExpressionException;
     }
 
     private static String withoutValues(BindException failure) {

@@ -3,6 +3,7 @@ package io.concord.spring.boot;
 import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,11 +68,17 @@ final class ConfigReport {
         }
     }
 
+    /** Returns a name and those that replace it if it is a list or part of one, because a list comes from one source. */
+    private static List<String> spellingsOfList(String name) {
+        var list = name.replaceFirst("\\[\\d+].*", "");
+        return List.of(name, list, list + "[0]");
+    }
+
     private static void addOverridden(
             MapPropertySource source, ConfigState.Lookup lookup, ConfigState state, Map<String, Level> findings) {
         var byWinner = new TreeMap<String, Set<String>>();
         for (var name : source.getPropertyNames()) {
-            lookup.source(name)
+            lookup.source(spellingsOfList(name))
                     .filter(winner -> !state.sources().containsKey(winner.getName()))
                     .ifPresent(winner -> byWinner.computeIfAbsent(
                                     OriginLookup.getOrigin(source, name) + " is overridden by " + winner.getName(),

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -64,9 +65,15 @@ record ConfigState(Map<String, MapPropertySource> sources) {
             this(sources, ConfigurationPropertySources.from(sources));
         }
 
-        /** Returns the first source with a property, in any spelling. */
-        Optional<PropertySource<?>> source(String name) {
-            return find(name).map(found -> (PropertySource<?>) found.getKey().getUnderlyingSource());
+        /** Returns the first source with one of the properties, in any spelling. */
+        Optional<PropertySource<?>> source(List<String> texts) {
+            var names = texts.stream()
+                    .map(text -> ConfigurationPropertyName.adapt(text, '.'))
+                    .toList();
+            return StreamSupport.stream(relaxed.spliterator(), false)
+                    .filter(source -> names.stream().anyMatch(name -> source.getConfigurationProperty(name) != null))
+                    .findFirst()
+                    .map(source -> (PropertySource<?>) source.getUnderlyingSource());
         }
 
         private Optional<Map.Entry<ConfigurationPropertySource, ConfigurationProperty>> find(String text) {
@@ -88,7 +95,7 @@ record ConfigState(Map<String, MapPropertySource> sources) {
                             .filter(Objects::nonNull)
                             .findFirst(),
                     find(name).map(found -> found.getValue().getValue()),
-                    source(name).map(PropertySource::getName));
+                    source(List.of(name)).map(PropertySource::getName));
         }
     }
 }

@@ -1,19 +1,13 @@
 package io.concord.spring.boot;
 
-import java.lang.reflect.Executable;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -22,7 +16,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the beans that use a property: singletons with {@code @ConfigurationProperties}, and beans with {@code @RefreshScope}. It
@@ -73,7 +66,8 @@ final class ConfigUsers implements InstantiationAwareBeanPostProcessor, Priority
         }
         if (!isRefreshScoped(bean)) {
             watched.remove(bean);
-        } else if (looksUpBeans(instance, bean)) {
+        } else if (BeanLookups.arePossible(
+                ClassUtils.getUserClass(instance), definition(bean).getResolvedFactoryMethod())) {
             withLookups.add(bean);
         }
         if (properties != null || isRefreshScoped(bean)) {
@@ -82,21 +76,6 @@ final class ConfigUsers implements InstantiationAwareBeanPostProcessor, Priority
             reads.remove(bean);
         }
         return instance;
-    }
-
-    private boolean looksUpBeans(Object instance, String bean) {
-        var type = ClassUtils.getUserClass(instance);
-        var creators = new ArrayList<Executable>(List.of(type.getDeclaredConstructors()));
-        if (definition(bean).getResolvedFactoryMethod() != null) {
-            creators.add(definition(bean).getResolvedFactoryMethod());
-        }
-        var types = new ArrayList<Class<?>>();
-        creators.forEach(creator -> types.addAll(Arrays.asList(creator.getParameterTypes())));
-        ReflectionUtils.doWithFields(type, field -> types.add(field.getType()));
-        return types.stream()
-                .anyMatch(one -> ObjectFactory.class.isAssignableFrom(one)
-                        || BeanFactory.class.isAssignableFrom(one)
-                        || one.getName().equals("jakarta.inject.Provider"));
     }
 
     boolean isRefreshScoped(String bean) {
@@ -166,6 +145,12 @@ final class ConfigUsers implements InstantiationAwareBeanPostProcessor, Priority
                 .anyMatch(name -> search.names.contains(ConfigurationPropertyName.adapt(name, '.')));
         for (var dependency : beans.getDependenciesForBean(bean)) {
             uses |= uses(dependency, search);
+        }
+        if (ScopedProxyUtils.isScopedTarget(bean)) {
+            // A call of another method with @Bean is noted under the name of the proxy.
+            for (var dependency : beans.getDependenciesForBean(ScopedProxyUtils.getOriginalBeanName(bean))) {
+                uses |= uses(dependency, search);
+            }
         }
         if (reads.containsKey(ScopedProxyUtils.getTargetBeanName(bean))) {
             uses |= uses(ScopedProxyUtils.getTargetBeanName(bean), search);

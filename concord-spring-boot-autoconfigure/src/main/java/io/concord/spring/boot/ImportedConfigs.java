@@ -17,6 +17,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -154,11 +156,17 @@ final class ImportedConfigs implements AutoCloseable {
         // Boot caches the names of a source for each object.
         var sources = environment.getPropertySources();
         next.sources().keySet().stream()
-                .filter(sources::contains)
+                .filter(name -> isReplaceable(sources.get(name)))
                 .forEach(name -> sources.replace(name, new ConcordPropertySource(name, this)));
         application.levels().update();
         report.log(byPrefix.values(), next, environment);
         return changed;
+    }
+
+    /** A refresh of Spring Cloud brings its own source for decrypted values. The wrapper of a library stays, because it may decrypt. */
+    private static boolean isReplaceable(@Nullable PropertySource<?> source) {
+        return source instanceof ConcordPropertySource
+                || (source != null && source.getClass() == SystemEnvironmentPropertySource.class);
     }
 
     MapPropertySource source(String name) {

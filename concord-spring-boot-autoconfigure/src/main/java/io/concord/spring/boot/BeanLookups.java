@@ -1,0 +1,54 @@
+package io.concord.spring.boot;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Recognises beans that can get other beans without Spring noting a dependency: by a provider, the context or an expression. */
+final class BeanLookups {
+    private BeanLookups() {}
+
+    /** @param factoryMethod the method with {@code @Bean}, which can also use the members of its class */
+    static boolean arePossible(Class<?> type, @Nullable Method factoryMethod) {
+        return hasLookup(type)
+                || (factoryMethod != null
+                        && (hasLookup(factoryMethod) || hasLookup(factoryMethod.getDeclaringClass())));
+    }
+
+    private static boolean hasLookup(Class<?> type) {
+        var fields = new ArrayList<Field>();
+        ReflectionUtils.doWithFields(type, fields::add);
+        var setters = Arrays.stream(ReflectionUtils.getAllDeclaredMethods(type))
+                .filter(method -> method.getName().startsWith("set"));
+        return fields.stream().anyMatch(field -> isLookup(field, field.getType()))
+                || Stream.concat(Arrays.stream(type.getDeclaredConstructors()), setters)
+                        .anyMatch(BeanLookups::hasLookup);
+    }
+
+    private static boolean hasLookup(Executable code) {
+        return hasExpression(code)
+                || Arrays.stream(code.getParameters()).anyMatch(parameter -> isLookup(parameter, parameter.getType()));
+    }
+
+    private static boolean isLookup(AnnotatedElement element, Class<?> type) {
+        return ObjectFactory.class.isAssignableFrom(type)
+                || BeanFactory.class.isAssignableFrom(type)
+                || type.getName().equals("jakarta.inject.Provider")
+                || hasExpression(element);
+    }
+
+    private static boolean hasExpression(AnnotatedElement element) {
+        var value = AnnotatedElementUtils.findMergedAnnotation(element, Value.class);
+        return value != null && value.value().contains("#{");
+    }
+}
