@@ -67,6 +67,12 @@
       <artifactId>spring-boot-session</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Optional: every web application of Spring has it. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-web</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Optional: an application with WebFlux has it. -->
     <dependency>
       <groupId>io.projectreactor</groupId>
@@ -119,6 +125,24 @@
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-oauth2-jose</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- Libraries whose objects are part of a login. -->
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apereo.cas.client</groupId>
+      <artifactId>cas-client-core</artifactId>
+      <version>4.0.4</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The store that applications switch from. One contract test runs on both. -->
     <dependency>

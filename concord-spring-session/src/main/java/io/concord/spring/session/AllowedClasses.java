@@ -45,6 +45,10 @@ final class AllowedClasses {
             "org.springframework.security.**",
             "java.security.cert.Certificate$CertificateRep;sun.security.x509.X509CertImpl",
             "net.minidev.json.JSONArray;net.minidev.json.JSONObject;com.nimbusds.oauth2.sdk.util.OrderedJSONObject",
+            // The user of a login by CAS, and the roles of a user who is a JPA entity.
+            "org.apereo.cas.client.validation.AssertionImpl;org.apereo.cas.client.authentication.AttributePrincipalImpl",
+            "org.apereo.cas.client.authentication.SimplePrincipal;org.hibernate.collection.spi.*",
+            RequestPart.class.getName(),
             ScopedBeans.Reference.class.getName(),
             "!*");
 

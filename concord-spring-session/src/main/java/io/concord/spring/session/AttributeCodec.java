@@ -87,7 +87,7 @@ final class AttributeCodec {
         if (part instanceof Throwable exception) {
             return isStorable(exception) ? exception : Substitutes.exception(exception, this::isStorable);
         }
-        return Substitutes.isUpload(part) ? null : ScopedBeans.referenceOr(part);
+        return Substitutes.isUpload(part) ? null : RequestPart.or(ScopedBeans.referenceOr(part));
     }
 
     /** Leaves out the causes, each of which gets its own substitute. */
@@ -160,14 +160,20 @@ final class AttributeCodec {
         @Override
         protected @Nullable Object resolveObject(@Nullable Object part) throws IOException {
             if (part instanceof ScopedBeans.Reference reference) {
-                var proxy = scopedBeans.proxyOf(reference);
-                check.allow(proxy);
-                return proxy;
+                return allowed(scopedBeans.proxyOf(reference));
+            }
+            if (part instanceof RequestPart injected) {
+                return allowed(injected.proxy(scopedBeans.beans()));
             }
             if (part != null) {
                 check.destructionCallback(part);
             }
             return part;
+        }
+
+        private Object allowed(Object proxy) {
+            check.allow(proxy);
+            return proxy;
         }
     }
 }

@@ -12,6 +12,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.convert.DurationUnit;
 import org.springframework.boot.session.autoconfigure.SessionTimeout;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.ComponentScan;
 import org.springframework.core.ResolvableType;
 import org.springframework.session.IndexResolver;
 import org.springframework.session.Session;
@@ -35,13 +36,28 @@ record BootSettings(ApplicationContext context) {
         context.getBeanProvider(SessionIdGenerator.class).ifAvailable(repository::setSessionIdGenerator);
     }
 
+    /** Adds the scanned packages of the same organisation, such as {@code com.acme} for {@code com.acme.web}. Others are libraries. */
+    private Stream<String> withScanned(String main) {
+        var organisation = main.replaceFirst("^([^.]+\\.[^.]+)\\..*", "$1") + ".";
+        var scanned = Stream.of(context.getBeanNamesForAnnotation(ComponentScan.class))
+                .flatMap(bean -> context.findAllAnnotationsOnBean(bean, ComponentScan.class, false).stream())
+                .flatMap(scan -> Stream.concat(
+                        Stream.of(scan.basePackages()),
+                        Stream.of(scan.basePackageClasses()).map(Class::getPackageName)))
+                .map(name -> name.replaceFirst("(\\.\\*+)+$", ""));
+        return Stream.concat(Stream.of(main), scanned.filter(name -> (name + ".").startsWith(organisation)));
+    }
+
     /** Returns the classes of the application's packages, and those that the client may read. */
     private String allowedClasses() {
         var beans = context.getAutowireCapableBeanFactory();
         var packages = AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.<String>of();
         return Stream.concat(
                         Stream.of(context.getEnvironment().getProperty("concord.client.serial-filter", "")),
-                        packages.stream().filter(name -> !name.isEmpty()).map(name -> name + ".**"))
+                        packages.stream()
+                                .filter(name -> !name.isEmpty())
+                                .flatMap(this::withScanned)
+                                .map(name -> name + ".**"))
                 .filter(pattern -> !pattern.isBlank())
                 .collect(Collectors.joining(";"));
     }

@@ -103,8 +103,9 @@ final class HeldAttributes {
         return value == null || isImmutable(value) || name.equals(SECURITY_CONTEXT) ? null : codec.state(value);
     }
 
+    /** Enums are not among them: Spring sets an enum again that a request has only read. */
     private static boolean isImmutable(Object value) {
-        return value instanceof String || value instanceof Enum || ClassUtils.isPrimitiveWrapper(value.getClass());
+        return value instanceof String || ClassUtils.isPrimitiveWrapper(value.getClass());
     }
 
     /** Returns the stored attributes with the collected changes. */

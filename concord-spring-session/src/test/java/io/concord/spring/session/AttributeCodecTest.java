@@ -14,11 +14,15 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.stream.Stream;
 import javax.management.BadAttributeValueExpException;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.apereo.cas.client.validation.Assertion;
+import org.apereo.cas.client.validation.AssertionImpl;
+import org.hibernate.collection.spi.PersistentSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -86,6 +90,15 @@ class AttributeCodecTest {
     @MethodSource("valuesOfSpring")
     void a_value_that_spring_stores_is_allowed(Object value) {
         assertThat(copy(value)).isEqualTo(value);
+    }
+
+    @Test
+    void the_user_of_cas_and_the_roles_of_an_entity_are_allowed() {
+        var roles = new PersistentSet<>(null, Set.of("admin"));
+
+        assertThat(((Assertion) copy(new AssertionImpl("alice"))).getPrincipal().getName())
+                .isEqualTo("alice");
+        assertThat(((Set<?>) copy(roles)).toArray()).containsExactly("admin");
     }
 
     /** The exception of a library that is not allowed, and cannot be serialized. */

@@ -84,6 +84,14 @@ class AutoConfigurationTest {
     }
 
     @Test
+    void the_log_says_if_the_endpoint_for_sessions_lacks_its_library() {
+        application
+                .withPropertyValues("management.endpoints.web.exposure.include=health,sessions")
+                .run(context -> assertThat(log.warnings().toString().contains("/actuator/sessions needs"))
+                        .isEqualTo(!has(BootNames.SESSION_3) && !has(BootNames.SESSION_4)));
+    }
+
+    @Test
     void the_application_can_choose_how_the_id_is_created_and_sent() {
         application
                 .withBean(HttpSessionIdResolver.class, HeaderHttpSessionIdResolver::xAuthToken)

@@ -6,6 +6,7 @@ import static org.springframework.session.FindByIndexNameSessionRepository.PRINC
 
 import io.concord.client.Concord;
 import io.concord.embedded.ConcordTest;
+import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -83,6 +84,22 @@ class ChangesTest {
         sessions.save(reading);
 
         assertThat(food(request())).containsExactly("tea", "milk");
+    }
+
+    @Test
+    void an_enum_that_is_set_again_does_not_undo_the_change_of_another_request() {
+        var first = request();
+        first.setAttribute("day", DayOfWeek.MONDAY);
+        sessions.save(first);
+        var reading = request();
+        Object day = reading.getAttribute("day");
+        first.setAttribute("day", DayOfWeek.FRIDAY);
+        sessions.save(first);
+
+        reading.setAttribute("day", day);
+        sessions.save(reading);
+
+        assertThat(stored("day")).isEqualTo(DayOfWeek.FRIDAY);
     }
 
     @Test

@@ -42,8 +42,10 @@ class Pages {
     final Semaphore mayAnswer = new Semaphore(0);
     private final Cart cart;
     private final Checkout checkout;
+    private final Trail trail;
 
-    Pages(Cart cart, Checkout checkout) {
+    Pages(Cart cart, Checkout checkout, Trail trail) {
+        this.trail = trail;
         this.cart = cart;
         this.checkout = checkout;
     }
@@ -76,6 +78,29 @@ class Pages {
         String visit() {
             return ++visits + " " + cart.items();
         }
+    }
+
+    @SessionScope
+    @SuppressWarnings("serial")
+    static class Trail implements Serializable {
+        private final HttpServletRequest request;
+        private final HttpSession session;
+        private final List<String> steps = new ArrayList<>();
+
+        Trail(HttpServletRequest request, HttpSession session) {
+            this.request = request;
+            this.session = session;
+        }
+
+        String step() {
+            steps.add(request.getParameter("step") + " " + session.isNew());
+            return steps.toString();
+        }
+    }
+
+    @GetMapping("/trail")
+    String trail() {
+        return trail.step();
     }
 
     @GetMapping("/cart")

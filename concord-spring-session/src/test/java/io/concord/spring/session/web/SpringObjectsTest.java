@@ -41,7 +41,7 @@ class SpringObjectsTest {
     private int expectedErrors;
 
     @EnableAutoConfiguration
-    @Import({Pages.class, Pages.Cart.class, Pages.Checkout.class})
+    @Import({Pages.class, Pages.Cart.class, Pages.Checkout.class, Pages.Trail.class})
     static class Application {
         @Bean
         SecurityFilterChain security(HttpSecurity http) throws Exception {
@@ -105,6 +105,13 @@ class SpringObjectsTest {
         var response = user.get(uri);
         assertThat(response.statusCode()).as(uri.toString()).isEqualTo(200);
         return response.body();
+    }
+
+    @Test
+    void a_bean_can_have_the_current_request_and_session() {
+        page("/trail?step=one");
+
+        assertThat(page("/trail?step=two")).isEqualTo("[one true, two false]");
     }
 
     @ParameterizedTest

@@ -1,0 +1,41 @@
+package io.concord.spring.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.client.Concord;
+import io.concord.embedded.ConcordTest;
+import java.io.Serializable;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.core.annotation.AnnotationAttributes;
+
+@ConcordTest
+class ScannedPackagesTest {
+    record Cart(String item) implements Serializable {}
+
+    @AutoConfigurationPackage(basePackages = "io.concord.shop.web")
+    @ComponentScan(
+            basePackages = {"io.concord.spring", "org.springframework.core.annotation"},
+            useDefaultFilters = false)
+    static class Application {}
+
+    @Test
+    void classes_in_scanned_packages_are_allowed_unless_they_belong_to_a_library(Concord concord) {
+        try (var context = new AnnotationConfigApplicationContext(Application.class)) {
+            var sessions = new ConcordSessionRepository(concord, context);
+            new BootSettings(context).applyTo(sessions, new ConcordSessionProperties("sessions/"), null);
+            var session = sessions.createSession();
+            session.setAttribute("cart", new Cart("tea"));
+            session.setAttribute("ofLibrary", new AnnotationAttributes());
+
+            sessions.save(session);
+
+            assertThat(Objects.requireNonNull(sessions.findById(session.getId()))
+                            .getAttributeNames())
+                    .containsExactly("cart");
+        }
+    }
+}
