@@ -1,6 +1,7 @@
 package io.concord.spring.cloud;
 
 import io.concord.client.Instance;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import org.springframework.core.env.Environment;
  * time. It reads the ports from the properties that Boot sets, because Boot 3 and Boot 4 have different events for them.
  */
 final class OwnRegistration implements Registration {
+    private static final System.Logger LOG = System.getLogger(OwnRegistration.class.getName());
     private static final String SERVER_PORT = "local.server.port";
 
     private final Environment environment;
@@ -32,6 +34,13 @@ final class OwnRegistration implements Registration {
         this.environment = environment;
         this.service = given(properties.serviceName())
                 .orElseGet(() -> environment.getProperty("spring.application.name", "application"));
+        if (given(properties.serviceName()).isEmpty()) {
+            nameInConsul(service)
+                    .ifPresent(name -> LOG.log(
+                            Level.WARNING,
+                            "the service is called '" + service + "', but Spring Cloud Consul would call it '" + name
+                                    + "'; set concord.discovery.service-name to the name that its callers use"));
+        }
         this.address = specific(properties.address())
                 .or(() -> specific(environment.getProperty("server.address")))
                 .orElseGet(() -> Objects.requireNonNullElseGet(
@@ -42,6 +51,11 @@ final class OwnRegistration implements Registration {
         if (hasTls(environment)) {
             metadata.putIfAbsent("secure", "true");
         }
+    }
+
+    /** Returns the name that Spring Cloud Consul registers, if it is another one. */
+    static Optional<String> nameInConsul(String service) {
+        return Optional.of(service.replaceAll("[^\\p{L}\\p{Nd}]+", "-")).filter(name -> !name.equals(service));
     }
 
     private static Optional<String> given(@Nullable String setting) {

@@ -20,7 +20,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,17 @@ class AddressTest {
     /** The load balancer builds the URI in another way if the request has an escape. */
     private static final List<URI> REQUESTS =
             List.of(URI.create("http://shop/hello"), URI.create("http://shop/hello?name=a%20b"));
+
+    @ParameterizedTest
+    @CsvSource({
+        "order_service, order-service",
+        "order.service, order-service",
+        "Order  Service, Order-Service",
+        "order-service,"
+    })
+    void a_name_that_consul_would_change_is_recognised(String name, @Nullable String inConsul) {
+        assertThat(OwnRegistration.nameInConsul(name)).isEqualTo(Optional.ofNullable(inConsul));
+    }
 
     /** Returns the wildcard, and all addresses of this machine. Those of IPv6 have a zone. */
     static Stream<String> addressesOfThisMachine() throws SocketException {
