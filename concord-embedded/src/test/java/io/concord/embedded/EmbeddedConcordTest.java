@@ -8,10 +8,12 @@ import io.concord.client.Entry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +47,29 @@ class EmbeddedConcordTest {
 
             assertThat(answer.body()).isEqualTo("hello");
             assertThat(answer.headers().firstValue("Content-Type")).contains("text/plain; charset=utf-8");
+        }
+    }
+
+    @Test
+    void a_caller_can_finish_sending_a_body_that_is_refused_as_too_large() throws Exception {
+        var body = new byte[14 << 20];
+        try (var store = EmbeddedConcord.start();
+                var socket = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        URI.create(store.endpoint()).getPort())) {
+            var head =
+                    "POST /v1/txn HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nAuthorization: Bearer "
+                            + store.token() + "\r\nContent-Length: " + body.length + "\r\n\r\n";
+            socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream().readNBytes(12))
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("HTTP/1.1 413");
+
+            socket.getOutputStream().write(body);
+
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(StandardCharsets.US_ASCII)
+                    .contains("too-large");
         }
     }
 

@@ -14,7 +14,7 @@ final class LoopbackConnector extends Connector {
     /** Characters that URIs forbid and browsers send. Concord accepts or refuses them itself. */
     private static final String RELAXED = "\"<>[\\]^`{|}";
 
-    private static final int BODY_BYTES_MAX = 16 << 20;
+    static final int BODY_BYTES_MAX = 16 << 20;
     private static final int IDLE_MILLIS = 11 * 60_000;
 
     LoopbackConnector(HttpsSettings settings) {

@@ -1,5 +1,6 @@
 package io.concord.embedded.node;
 
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -9,6 +10,7 @@ import org.apache.coyote.Processor;
 import org.apache.coyote.Request;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http11.Http11Processor;
+import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.ApplicationBufferHandler;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
@@ -56,6 +58,25 @@ final class RecordingProtocol extends Http11NioProtocol {
     private static final class RecordingProcessor extends Http11Processor {
         RecordingProcessor(RecordingProtocol protocol) {
             super(protocol, protocol.getAdapter());
+        }
+
+        /**
+         * Reads the rest of a body that was refused as too large. Tomcat does that only for synchronous requests. A caller that is
+         * still sending would otherwise see a broken connection instead of the answer.
+         */
+        @Override
+        protected SocketState dispatchEndRequest() {
+            if (response.getStatus() == HttpServletResponse.SC_REQUEST_ENTITY_TOO_LARGE && !request.hasExpectation()) {
+                try {
+                    int read = 0;
+                    while (read >= 0 && request.getBytesRead() < LoopbackConnector.BODY_BYTES_MAX) {
+                        read = request.doRead(ApplicationBufferHandler.EMPTY);
+                    }
+                } catch (IOException callerHasLeft) {
+                    return SocketState.CLOSED;
+                }
+            }
+            return super.dispatchEndRequest();
         }
 
         String takeHead() {
