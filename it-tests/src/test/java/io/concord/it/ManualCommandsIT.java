@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,10 @@ class ManualCommandsIT {
         }
         var endpoints = cluster.endpoints().stream().map(Object::toString).collect(Collectors.joining(","));
         shell.replace("/var/backups/concord", Clusters.emptied("manual-backups").toString());
+        var flag = Files.writeString(
+                Clusters.emptied("manual-flags").resolve("price.json"),
+                Examples.of("docs/feature-flags.md", "json").get(0));
+        shell.replace("price.json", flag.toString());
         shell.run("export CONCORD_ENDPOINTS=" + endpoints + " CONCORD_TOKEN="
                 + cluster.tokens().mint("developer", TokenGroup.ADMIN, Duration.ofHours(1)));
     }
@@ -84,7 +89,7 @@ class ManualCommandsIT {
         "docs/command-line.md, 3",
         "docs/http.md, 15",
         "docs/coordination.md, 19",
-        "docs/feature-flags.md, 1",
+        "docs/feature-flags.md, 4",
         "docs/access.md, 10",
         "docs/security.md, 2",
         "docs/backup.md, 1",
