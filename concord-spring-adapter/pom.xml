@@ -88,6 +88,13 @@
             <id>spring-boot-3</id>
             <phase>test</phase>
             <configuration>
+              <!-- These tests use nothing that differs between the versions. -->
+              <excludes>
+                <exclude>AdapterArchitectureTest</exclude>
+                <exclude>OutageTest</exclude>
+                <exclude>RestartTest</exclude>
+                <exclude>UnreachableClusterTest</exclude>
+              </excludes>
               <additionalClasspathDependencies>
                 <dependency>
                   <groupId>org.springframework</groupId>
