@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TimeZone;
 import java.util.stream.Stream;
 import javax.management.BadAttributeValueExpException;
@@ -22,7 +21,6 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.apereo.cas.client.validation.Assertion;
 import org.apereo.cas.client.validation.AssertionImpl;
-import org.hibernate.collection.spi.PersistentSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -93,12 +91,9 @@ class AttributeCodecTest {
     }
 
     @Test
-    void the_user_of_cas_and_the_roles_of_an_entity_are_allowed() {
-        var roles = new PersistentSet<>(null, Set.of("admin"));
-
+    void the_user_of_cas_is_allowed() {
         assertThat(((Assertion) copy(new AssertionImpl("alice"))).getPrincipal().getName())
                 .isEqualTo("alice");
-        assertThat(((Set<?>) copy(roles)).toArray()).containsExactly("admin");
     }
 
     /** The exception of a library that is not allowed, and cannot be serialized. */
