@@ -64,7 +64,7 @@ class ManualCommandsIT {
         var endpoints = cluster.endpoints().stream().map(Object::toString).collect(Collectors.joining(","));
         shell.replace("/var/backups/concord", Clusters.emptied("manual-backups").toString());
         var flag = Files.writeString(
-                Clusters.emptied("manual-flags").resolve("price.json"),
+                Files.createDirectories(Clusters.emptied("manual-flags")).resolve("price.json"),
                 Examples.of("docs/feature-flags.md", "json").get(0));
         shell.replace("price.json", flag.toString());
         shell.run("export CONCORD_ENDPOINTS=" + endpoints + " CONCORD_TOKEN="
