@@ -42,7 +42,7 @@ import org.springframework.web.server.session.WebSessionManager;
 
 @ConcordTest
 class AutoConfigurationTest {
-    /** Those of this module, and those for sessions that this version of Boot has. */
+    /** The auto-configurations of this module, and those of Boot for sessions. */
     private static final AutoConfigurations CONFIGURATIONS = AutoConfigurations.of(Stream.concat(
                     Stream.of(ConcordConnectionAutoConfiguration.class.getName()),
                     ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
