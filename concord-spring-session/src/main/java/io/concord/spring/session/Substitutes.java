@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * What is stored in place of the parts of Spring's own attributes that cannot be stored. Classes are known by name, because the
+ * Replacements for the parts of Spring's own attributes that cannot be stored. Classes are known by name, because the
  * application may lack their libraries.
  */
 final class Substitutes {
