@@ -11,29 +11,29 @@
   <description>A strongly consistent, replicated key-value store for Java shops</description>
 
   <modules>
-    <module>concord-core</module>
-    <module>concord-raft</module>
+    <module>engine/concord-core</module>
+    <module>engine/concord-raft</module>
     <module>concord-server-war</module>
-    <module>concord-client</module>
+    <module>clients/concord-client</module>
     <module>concord-jcache-client</module>
-    <module>concord-embedded</module>
-    <module>concord-config</module>
-    <module>concord-openfeature</module>
+    <module>engine/concord-embedded</module>
+    <module>integrations/concord-config</module>
+    <module>integrations/concord-openfeature</module>
     <module>concord-spring-adapter</module>
-    <module>concord-spring-boot-autoconfigure</module>
-    <module>concord-spring-boot-starter</module>
-    <module>concord-spring-session</module>
-    <module>concord-spring-cloud</module>
-    <module>concord-spring-integration-6</module>
-    <module>concord-spring-integration</module>
-    <module>concord-shedlock</module>
-    <module>spring-sample</module>
-    <module>liberty-messages</module>
+    <module>integrations/concord-spring-boot-autoconfigure</module>
+    <module>integrations/concord-spring-boot-starter</module>
+    <module>integrations/concord-spring-session</module>
+    <module>integrations/concord-spring-cloud</module>
+    <module>integrations/concord-spring-integration-6</module>
+    <module>integrations/concord-spring-integration</module>
+    <module>integrations/concord-shedlock</module>
+    <module>integrations/concord-spring-sample</module>
+    <module>liberty-config/liberty-messages</module>
     <module>liberty-config</module>
-    <module>concord-cli</module>
+    <module>clients/concord-cli</module>
     <module>deploy</module>
     <module>it-tests</module>
-    <module>jcache-tck</module>
+    <module>it-tests/jcache-tck</module>
     <module>benchmarks</module>
   </modules>
 

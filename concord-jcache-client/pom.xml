@@ -59,7 +59,7 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>--patch-module</arg>
-                <arg>io.concord.jcache=${project.basedir}/../concord-client/target/classes${path.separator}${project.basedir}/../concord-core/target/classes</arg>
+                <arg>io.concord.jcache=${project.basedir}/../clients/concord-client/target/classes${path.separator}${project.basedir}/../engine/concord-core/target/classes</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -94,7 +94,7 @@
             </goals>
             <configuration>
               <classifier>sources</classifier>
-              <classesDirectory>${project.basedir}/../concord-client/src/main/java</classesDirectory>
+              <classesDirectory>${project.basedir}/../clients/concord-client/src/main/java</classesDirectory>
               <archive combine.self="override"/>
             </configuration>
           </execution>
@@ -113,10 +113,10 @@
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
               <resources>
                 <resource>
-                  <directory>${project.basedir}/../concord-client/target/classes</directory>
+                  <directory>${project.basedir}/../clients/concord-client/target/classes</directory>
                 </resource>
                 <resource>
-                  <directory>${project.basedir}/../concord-core/target/classes</directory>
+                  <directory>${project.basedir}/../engine/concord-core/target/classes</directory>
                   <includes>
                     <include>io/concord/core/format/**</include>
                     <include>io/concord/core/model/**</include>
@@ -133,7 +133,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <sourcepath>${project.basedir}/../concord-client/src/main/java</sourcepath>
+          <sourcepath>${project.basedir}/../clients/concord-client/src/main/java</sourcepath>
           <sourceFileIncludes>
             <sourceFileInclude>io/concord/client/*.java</sourceFileInclude>
             <sourceFileInclude>io/concord/jcache/api/*.java</sourceFileInclude>

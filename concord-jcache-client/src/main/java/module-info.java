@@ -10,10 +10,10 @@ module io.concord.jcache {
     exports io.concord.client;
     exports io.concord.jcache;
     exports io.concord.jcache.api;
-    exports io.concord.jcache.spi;
+    exports io.concord.spi;
 
     uses io.concord.jcache.api.ValueFormatProvider;
-    uses io.concord.jcache.spi.EmbeddedStores;
+    uses io.concord.spi.EmbeddedStores;
 
     provides javax.cache.spi.CachingProvider with
             io.concord.jcache.ConcordCachingProvider;

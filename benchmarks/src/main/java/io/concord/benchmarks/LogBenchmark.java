@@ -1,8 +1,8 @@
 package io.concord.benchmarks;
 
-import io.concord.server.raft.consensus.Entry;
-import io.concord.server.raft.storage.DurableStorage;
-import io.concord.server.raft.storage.FileDisk;
+import io.concord.raft.consensus.Entry;
+import io.concord.raft.storage.DurableStorage;
+import io.concord.raft.storage.FileDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -18,7 +18,7 @@ class ServerArchitectureTest {
         configuration.setResolveMissingDependenciesFromClassPath(false);
         return new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("io.concord.server");
+                .importPackages("io.concord.server", "io.concord.raft");
     }
 
     @Test
@@ -41,11 +41,11 @@ class ServerArchitectureTest {
                 .resideInAPackage("..server.http..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("..server.raft..")
+                .resideInAnyPackage("..server.raft..", "io.concord.raft..")
                 .check(CLASSES);
         noClasses()
                 .that()
-                .resideInAPackage("..server.raft..")
+                .resideInAnyPackage("..server.raft..", "io.concord.raft..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("..server.http..", "..server.ops..", "jakarta..", "org.eclipse.microprofile..")
@@ -65,6 +65,7 @@ class ServerArchitectureTest {
                         "org.jgroups..",
                         "..server.http..",
                         "..server.raft..",
+                        "io.concord.raft..",
                         "..server.ops..",
                         "..server.config..")
                 .check(CLASSES);
@@ -132,7 +133,7 @@ class ServerArchitectureTest {
     void consensus_depends_on_no_input_output_and_no_clock() {
         noClasses()
                 .that()
-                .resideInAPackage("..server.raft.consensus..")
+                .resideInAPackage("io.concord.raft.consensus..")
                 .should()
                 .dependOnClassesThat()
                 .resideOutsideOfPackages(
@@ -140,7 +141,7 @@ class ServerArchitectureTest {
                         "java.util..",
                         "java.nio",
                         "io.concord.core.format..",
-                        "io.concord.server.raft.consensus..",
+                        "io.concord.raft.consensus..",
                         "org.jspecify..")
                 .check(CLASSES);
         noClasses()
@@ -170,6 +171,6 @@ class ServerArchitectureTest {
     @Test
     void there_are_no_package_cycles() {
         slices().matching("io.concord.server.(*)..").should().beFreeOfCycles().check(CLASSES);
-        slices().matching("io.concord.server.(**)").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("io.concord.(**)").should().beFreeOfCycles().check(CLASSES);
     }
 }

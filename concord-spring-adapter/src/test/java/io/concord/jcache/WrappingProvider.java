@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.jcache.transport.StoreConnection;
+import io.concord.transport.StoreConnection;
 import java.util.function.UnaryOperator;
 
 /** A provider that wraps the connection of each manager. It is in this package because the constructor for that is not public. */

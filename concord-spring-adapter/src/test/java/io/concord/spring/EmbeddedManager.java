@@ -1,7 +1,7 @@
 package io.concord.spring;
 
 import io.concord.jcache.WrappingProvider;
-import io.concord.jcache.transport.StoreConnection;
+import io.concord.transport.StoreConnection;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
 import javax.cache.CacheManager;

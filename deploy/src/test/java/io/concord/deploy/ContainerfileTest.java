@@ -34,7 +34,7 @@ class ContainerfileTest {
     @Test
     void the_image_contains_the_command_line() {
         assertThat(recipe)
-                .contains("-pl liberty-config,concord-cli -am package && deploy/make-archive\n")
+                .contains("-pl liberty-config,clients/concord-cli -am package && deploy/make-archive\n")
                 .contains("COPY --from=build /src/deploy/target/concord/lib/ /opt/concord/lib/\n")
                 .contains("COPY --from=build /src/deploy/target/concord/bin/ /opt/concord/bin/\n")
                 .contains("ln -s /opt/concord/bin/concord /usr/local/bin/concord");

@@ -10,7 +10,7 @@ import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.watch.WatchFrame;
 import io.concord.core.protocol.watch.WatchFrameReader;
-import io.concord.jcache.settings.ClientKey;
+import io.concord.settings.ClientKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class DocumentsTest {
             HOME.resolve("liberty-config/src/main/liberty/config/concord.properties.example");
     private static final List<Path> BOOT_METADATA = Stream.of(
                     "concord-spring-boot-autoconfigure", "concord-spring-session", "concord-spring-cloud")
-            .map(module -> HOME.resolve(module + "/target/classes/META-INF/spring-configuration-metadata.json"))
+            .map(module -> Modules.folder(module).resolve("target/classes/META-INF/spring-configuration-metadata.json"))
             .toList();
     private static final Pattern BOOT_SETTING = Pattern.compile("\"name\": \"(concord\\.[a-z.-]+)\"");
     /** Prefix of the Spring Boot properties of a single cache, which are the same as those of {@code concord.cache.defaults}. */
@@ -78,8 +78,9 @@ class DocumentsTest {
             "CONCORD_DEBUG");
 
     static List<Path> documents() throws IOException {
-        try (var files = Files.walk(HOME, 2)) {
+        try (var files = Files.walk(HOME, 3)) {
             return files.filter(file -> file.toString().endsWith(".md"))
+.filter(file -> !HOME.relativize(file).toString().matches("(.*/)?(target|\\.[a-z]+)/.*"))
                     .sorted()
                     .toList();
         }

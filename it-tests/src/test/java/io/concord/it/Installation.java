@@ -17,7 +17,7 @@ record Installation(Path home) {
             Files.copy(Clusters.projectHome().resolve("bin").resolve(script), bin.resolve(script));
         }
         Files.copy(
-                Clusters.projectHome().resolve("concord-cli/target/concord.jar"),
+                Clusters.projectHome().resolve("clients/concord-cli/target/concord.jar"),
                 Files.createDirectories(home.resolve("lib")).resolve("concord.jar"));
         return new Installation(home);
     }

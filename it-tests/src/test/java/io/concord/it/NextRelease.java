@@ -15,7 +15,7 @@ import javax.tools.ToolProvider;
  * format and an operation that needs this level. It exists only for tests, as a separate WAR.
  */
 final class NextRelease {
-    private static final String CORE_SOURCES = "concord-core/src/main/java/";
+    private static final String CORE_SOURCES = "engine/concord-core/src/main/java/";
     private static final String TABLE = "io/concord/core/format/FormatVersions";
     private static final String OPERATIONS = "io/concord/core/command/CommandLevel";
     private static final Pattern LAST_LEVEL = Pattern.compile("Map\\.of\\(([^()]*)\\)\\)\\);");

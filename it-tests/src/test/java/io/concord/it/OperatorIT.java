@@ -265,7 +265,7 @@ class OperatorIT {
 
     /** Returns the help as printed on a terminal. The launcher normally detects the terminal, which tests do not have. */
     private String looking(String variables) throws IOException {
-        var jar = Clusters.projectHome().resolve("concord-cli/target/concord-cli.jar");
+        var jar = Clusters.projectHome().resolve("clients/concord-cli/target/concord-cli.jar");
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var ended = shell.start("unset NO_COLOR; export TERM=xterm " + variables + "; exec '" + java
                         + "' -Dconcord.terminal=true -jar '" + jar + "' --help")

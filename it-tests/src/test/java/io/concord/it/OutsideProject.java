@@ -70,7 +70,7 @@ record OutsideProject(Path home, Path repository) {
     private void install(List<String> modules) throws IOException {
         Files.copy(Clusters.projectHome().resolve("pom.xml"), place("concord", "pom"));
         for (var module : modules) {
-            var jar = Clusters.projectHome().resolve(module + "/target/" + module + "-" + VERSION + ".jar");
+            var jar = Modules.folder(module).resolve("target/" + module + "-" + VERSION + ".jar");
             Files.copy(jar, place(module, "jar"));
             try (var content = FileSystems.newFileSystem(jar)) {
                 Files.copy(content.getPath("META-INF/maven/io.concord", module, "pom.xml"), place(module, "pom"));

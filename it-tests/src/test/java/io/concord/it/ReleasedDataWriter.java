@@ -37,7 +37,7 @@ class ReleasedDataWriter {
     /** Outlasts every test that reads the data, because the cluster's time stands still while no member runs. */
     private static final Duration DAY = Duration.ofDays(1);
 
-    private static final Path COPIES = Path.of("../concord-client/src/test/resources/golden/saved-copies");
+    private static final Path COPIES = Path.of("../clients/concord-client/src/test/resources/golden/saved-copies");
 
     private final ReleasedData data =
             new ReleasedData(Objects.requireNonNull(System.getProperty("release.commit"), "-Drelease.commit"));

@@ -1,9 +1,9 @@
 package io.concord.server.raft;
 
 import io.concord.core.format.Format;
+import io.concord.raft.consensus.Envelope;
+import io.concord.raft.consensus.EnvelopeCodec;
 import io.concord.server.config.HostPort;
-import io.concord.server.raft.consensus.Envelope;
-import io.concord.server.raft.consensus.EnvelopeCodec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.concord.it.released;
 
-import io.concord.jcache.settings.ClientSettings;
 import io.concord.server.config.ConfigReader;
 import io.concord.server.config.NodeConfig;
+import io.concord.settings.ClientSettings;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.concord.it.released;
 
+import io.concord.it.Modules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,13 +15,13 @@ import java.util.stream.Stream;
  * them can also write them again, which is allowed only before a release.
  */
 final class GoldenFiles {
-    private static final Path HOME = Path.of("..");
+    private static final Path HOME = Path.of("..").toAbsolutePath().normalize();
 
     private GoldenFiles() {}
 
     static Stream<String> facts() {
         return Stream.of("concord-core", "concord-raft", "concord-server-war", "concord-client")
-                .map(module -> HOME.resolve(module).resolve("src/test/resources/golden"))
+                .map(module -> Modules.folder(module).resolve("src/test/resources/golden"))
                 .flatMap(GoldenFiles::files)
                 .flatMap(GoldenFiles::facts);
     }
@@ -39,6 +40,7 @@ final class GoldenFiles {
                 .toString()
                 .replace("src/test/resources/golden/", "")
                 // The directories of these files in the first release.
+.replaceFirst("^(engine|clients)/", "")
                 .replace("concord-raft/", "concord-server-war/")
                 .replace("concord-client/", "concord-jcache-client/");
         try {

@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.domain.properties.HasTypeParameters;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.concord.it.Modules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,9 +50,9 @@ final class JavaApi {
             "io.concord.jcache.near",
             "io.concord.jcache.operation",
             "io.concord.jcache.processor",
-            "io.concord.jcache.settings",
-            "io.concord.jcache.spi",
-            "io.concord.jcache.transport",
+            "io.concord.settings",
+            "io.concord.spi",
+            "io.concord.transport",
             "io.concord.openfeature.evaluator");
 
     /** Interfaces that users call but do not implement. They may get new methods. */
@@ -96,7 +97,7 @@ final class JavaApi {
     }
 
     private static Path directory(Map.Entry<String, String> module) {
-        var directory = Path.of("..", module.getKey(), "target", "classes")
+        var directory = Modules.folder(module.getKey()).resolve("target/classes")
                 .resolve(module.getValue().replace('.', '/'));
         if (Files.notExists(directory)) {
             throw new IllegalStateException(directory + " does not exist; build the module first, with -am");

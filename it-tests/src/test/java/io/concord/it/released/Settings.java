@@ -1,7 +1,8 @@
 package io.concord.it.released;
 
-import io.concord.jcache.settings.ClientKey;
+import io.concord.it.Modules;
 import io.concord.server.config.ConfigKey;
+import io.concord.settings.ClientKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ final class Settings {
     private static Stream<String> boot() {
         return BOOT_MODULES.stream()
                 .map(module -> JsonMapper.shared()
-                        .readTree(Path.of("..", module, BOOT_METADATA).toFile()))
+                        .readTree(Modules.folder(module).resolve(BOOT_METADATA).toFile()))
                 .flatMap(metadata -> metadata.path("properties").values().stream())
                 .flatMap(property -> {
                     var name = property.path("name").asString();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnEmbeddedHost
 class ExecutableJarIT {
-    private static final Path SAMPLE = Clusters.projectHome().resolve("spring-sample/target");
+    private static final Path SAMPLE = Clusters.projectHome().resolve("integrations/concord-spring-sample/target");
 
     private final Host host;
 

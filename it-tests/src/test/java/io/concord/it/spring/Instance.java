@@ -45,14 +45,14 @@ final class Instance implements AutoCloseable {
     static Instance start(Host host, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 "-jar",
-                HOME.resolve("spring-sample/target/concord-spring-sample.jar").toString()));
+                HOME.resolve("integrations/concord-spring-sample/target/concord-spring-sample.jar").toString()));
         command.addAll(List.of(arguments));
         return start(host, command);
     }
 
     /** Starts the application of {@code docs/sessions.md}. Its user is {@code alice} with the password {@code secret}. */
     static Instance withSessions(Host host) throws IOException {
-        var built = HOME.resolve("concord-spring-session/target");
+        var built = HOME.resolve("integrations/concord-spring-session/target");
         var classPath = List.of(
                 built.resolve("test-classes").toString(),
                 built.resolve("classes").toString(),

@@ -1,10 +1,10 @@
 package io.concord.server.raft.node;
 
+import io.concord.raft.consensus.Envelope;
 import io.concord.server.config.HostPort;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.ConcordRaft;
 import io.concord.server.raft.Dialect;
-import io.concord.server.raft.consensus.Envelope;
 import io.concord.server.raft.peers.PeerMessageSender;
 import io.concord.server.raft.peers.PeerRecipient;
 import io.concord.server.raft.stack.ClusterChannel;

@@ -1,6 +1,6 @@
 package io.concord.server.raft.node;
 
-import io.concord.server.raft.replica.ReplicaStatus;
+import io.concord.raft.replica.ReplicaStatus;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 

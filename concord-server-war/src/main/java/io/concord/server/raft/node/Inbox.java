@@ -1,8 +1,8 @@
 package io.concord.server.raft.node;
 
+import io.concord.raft.consensus.Envelope;
+import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.raft.ConcordRaft;
-import io.concord.server.raft.consensus.Envelope;
-import io.concord.server.raft.replica.ReplicaStatus;
 import java.util.Map;
 import java.util.function.Supplier;
 

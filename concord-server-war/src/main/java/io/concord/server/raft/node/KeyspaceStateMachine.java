@@ -4,7 +4,7 @@ import io.concord.core.format.Format;
 import io.concord.core.operation.Reply;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
-import io.concord.server.raft.replica.StateMachine;
+import io.concord.raft.replica.StateMachine;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Formats;
 import java.io.IOException;

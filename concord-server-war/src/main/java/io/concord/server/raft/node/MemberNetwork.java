@@ -1,8 +1,8 @@
 package io.concord.server.raft.node;
 
+import io.concord.raft.consensus.Envelope;
 import io.concord.server.config.HostPort;
 import io.concord.server.raft.Dialect;
-import io.concord.server.raft.consensus.Envelope;
 import io.concord.server.raft.peers.PeerPings;
 import io.concord.server.raft.peers.PeerSender;
 import io.concord.server.raft.peers.Submitter;

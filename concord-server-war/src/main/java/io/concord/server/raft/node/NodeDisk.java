@@ -1,7 +1,7 @@
 package io.concord.server.raft.node;
 
+import io.concord.raft.storage.DurableStorage;
 import io.concord.server.config.NodeConfig;
-import io.concord.server.raft.storage.DurableStorage;
 import io.concord.server.service.DiskUse;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

@@ -1,10 +1,10 @@
 package io.concord.server.raft.node;
 
+import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.events.ClusterEvent;
 import io.concord.server.events.RoleChanged;
 import io.concord.server.events.SnapshotCreated;
 import io.concord.server.events.SnapshotInstalled;
-import io.concord.server.raft.replica.ReplicaStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.concord.server.raft.node;
 
 import io.concord.core.state.Keyspace;
+import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.config.HostPort;
 import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
-import io.concord.server.raft.replica.ReplicaStatus;
 import io.concord.server.raft.requests.Quorum;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterStatus;

@@ -2,9 +2,9 @@ package io.concord.server.raft.node;
 
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.server.raft.consensus.Proposed;
-import io.concord.server.raft.replica.ProposalOutcome;
-import io.concord.server.raft.replica.Replica;
+import io.concord.raft.consensus.Proposed;
+import io.concord.raft.replica.ProposalOutcome;
+import io.concord.raft.replica.Replica;
 import io.concord.server.raft.requests.PauseWatch;
 import io.concord.server.service.ClusterControl;
 import io.concord.server.service.Deadline;

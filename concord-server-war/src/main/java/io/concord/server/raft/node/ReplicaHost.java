@@ -1,8 +1,8 @@
 package io.concord.server.raft.node;
 
+import io.concord.raft.consensus.Envelope;
+import io.concord.raft.replica.Host;
 import io.concord.server.raft.NoticeLimit;
-import io.concord.server.raft.consensus.Envelope;
-import io.concord.server.raft.replica.Host;
 import java.lang.System.Logger.Level;
 import java.util.HexFormat;
 import java.util.concurrent.Executor;

@@ -1,7 +1,7 @@
 package io.concord.server.raft.node;
 
-import io.concord.server.raft.replica.Replica;
-import io.concord.server.raft.replica.ReplicaStatus;
+import io.concord.raft.replica.Replica;
+import io.concord.raft.replica.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.concord.server.raft.node;
 import io.concord.core.command.Command;
 import io.concord.core.command.Ticked;
 import io.concord.core.operation.Reply;
-import io.concord.server.raft.replica.ReplicaStatus;
+import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.service.Deadline;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.concord.server.raft.peers;
 
 import io.concord.core.operation.Reply;
-import io.concord.server.raft.replica.ProposalOutcome;
-import io.concord.server.raft.replica.ReplicaStatus;
+import io.concord.raft.replica.ProposalOutcome;
+import io.concord.raft.replica.ReplicaStatus;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

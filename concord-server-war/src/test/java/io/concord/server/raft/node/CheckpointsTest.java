@@ -2,8 +2,8 @@ package io.concord.server.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.server.raft.consensus.Membership;
-import io.concord.server.raft.replica.ReplicaStatus;
+import io.concord.raft.consensus.Membership;
+import io.concord.raft.replica.ReplicaStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

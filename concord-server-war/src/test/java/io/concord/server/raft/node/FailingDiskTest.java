@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
-import io.concord.server.raft.storage.FakeDisk;
-import io.concord.server.raft.storage.FileDisk;
+import io.concord.raft.storage.FakeDisk;
+import io.concord.raft.storage.FileDisk;
 import io.concord.server.service.RequestFailure;
 import java.io.IOException;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.concord.server.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.core.state.Keyspace;
+import io.concord.raft.consensus.Membership;
+import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.TestWrites;
 import io.concord.server.raft.TestNodes;
-import io.concord.server.raft.consensus.Membership;
-import io.concord.server.raft.replica.ReplicaStatus;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.MemberStatus;
 import java.time.Duration;

@@ -1,0 +1,198 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.concord</groupId>
+    <artifactId>concord</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>concord-cli</artifactId>
+  <name>Concord command line</name>
+  <description>The concord command: administration, backups, and a local cluster for development.</description>
+
+  <properties>
+    <!-- Two processes, because the tests mostly wait: for nodes to start, and for endpoints that do not respond. -->
+    <forkCount>2</forkCount>
+  </properties>
+
+  <dependencies>
+    <!-- Reads and checks audit logs with the code that writes them. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-core</artifactId>
+    </dependency>
+    <!-- Reads the data directory of a node. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-raft</artifactId>
+    </dependency>
+    <!-- Holds the locks of 'concord lock' and 'concord elect'. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-client</artifactId>
+    </dependency>
+    <!-- 'concord flag' checks and evaluates flags with the code of the provider, which does not need the SDK for that. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-openfeature</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.openfeature</groupId>
+          <artifactId>sdk</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Reads flags in YAML. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
+    </dependency>
+    <!-- Creates certificates. The JDK has no public API for that. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <!-- The node of 'concord dev' without Open Liberty. Optional, so that the tests of other modules do not get it from here. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-embedded</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <finalName>concord-cli</finalName>
+    <plugins>
+      <!-- A jar without its dependencies, which are in target/lib. it-tests uses the same artifact as a dependency. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifest>
+              <mainClass>io.concord.cli.Concord</mainClass>
+              <addClasspath>true</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+            </manifest>
+          </archive>
+        </configuration>
+        <executions>
+          <!-- Test code that trusts the certificates of a local cluster, for other modules whose tests start one. -->
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <!-- Creates the jar even if tests are skipped, because other modules depend on it. -->
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lib</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- concord.jar, the file for installations, contains all dependencies. -->
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>runnable</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <finalName>concord</finalName>
+              <shadedArtifactAttached>true</shadedArtifactAttached>
+              <shadedClassifierName>runnable</shadedClassifierName>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <!-- Signatures and module descriptors of the dependencies do not apply to the combined jar. -->
+                    <exclude>META-INF/*.SF</exclude>
+                    <exclude>META-INF/*.RSA</exclude>
+                    <exclude>META-INF/*.DSA</exclude>
+                    <exclude>META-INF/*.EC</exclude>
+                    <exclude>module-info.class</exclude>
+                    <exclude>META-INF/versions/*/module-info.class</exclude>
+                    <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- The client's jar has copies of classes of concord-core. -->
+                <filter>
+                  <artifact>io.concord:concord-client</artifact>
+                  <excludes>
+                    <exclude>io/concord/core/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Algorithms that are not used, because the JDK signs the certificates. They would be a third of the jar. -->
+                <filter>
+                  <artifact>org.bouncycastle:*</artifact>
+                  <excludes>
+                    <exclude>org/bouncycastle/crypto/engines/**</exclude>
+                    <exclude>org/bouncycastle/crypto/signers/**</exclude>
+                    <exclude>org/bouncycastle/jcajce/provider/asymmetric/**</exclude>
+                    <exclude>org/bouncycastle/jcajce/provider/symmetric/**</exclude>
+                    <exclude>org/bouncycastle/oer/**</exclude>
+                    <exclude>org/bouncycastle/pqc/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <manifestEntries>
+                    <Multi-Release>true</Multi-Release>
+                    <Class-Path/>
+                  </manifestEntries>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE.md</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE.md</resource>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

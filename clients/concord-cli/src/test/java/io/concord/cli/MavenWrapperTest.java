@@ -1,0 +1,70 @@
+package io.concord.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script {@code mvnw}, which downloads Maven if it is missing, also in an image with little more than a JDK. */
+class MavenWrapperTest {
+    private static final String MAVEN = "apache-maven-9.9.9";
+    private static final List<String> TOOLS =
+            List.of("basename", "cat", "chmod", "dirname", "ls", "mkdir", "mktemp", "mv", "rm", "tr", "uname");
+
+    @TempDir
+    Path temporary;
+
+    @Test
+    void a_jdk_and_basic_tools_are_enough_to_download_and_unpack_maven() throws Exception {
+        var project = temporary.resolve("project");
+        var settings = Files.createDirectories(project.resolve(".mvn/wrapper"));
+        Files.copy(Path.of("../../mvnw"), project.resolve("mvnw"));
+        Files.writeString(
+                settings.resolve("maven-wrapper.properties"),
+                "distributionUrl=" + distribution().toUri() + "\n");
+
+        var process = wrapper(project);
+        var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(text).isZero();
+        assertThat(text).isEqualTo("Maven runs with verify\n");
+    }
+
+    private Path distribution() throws IOException {
+        var file = temporary.resolve(MAVEN + "-bin.zip");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.putNextEntry(new ZipEntry(MAVEN + "/bin/mvn"));
+            zip.write("#!/bin/sh\necho \"Maven runs with $*\"\n".getBytes(StandardCharsets.UTF_8));
+        }
+        return file;
+    }
+
+    private Process wrapper(Path project) throws IOException {
+        var path = Files.createDirectories(temporary.resolve("path"));
+        for (var tool : TOOLS) {
+            Files.createSymbolicLink(path.resolve(tool), installed(tool));
+        }
+        var builder = new ProcessBuilder(project.resolve("mvnw").toString(), "verify").redirectErrorStream(true);
+        builder.environment().clear();
+        builder.environment().put("PATH", path.toString());
+        builder.environment().put("HOME", temporary.toString());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        return builder.start();
+    }
+
+    private static Path installed(String tool) {
+        return Arrays.stream(System.getenv("PATH").split(":", -1))
+                .map(directory -> Path.of(directory, tool))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(tool + " is not on the PATH"));
+    }
+}

@@ -1,0 +1,131 @@
+package io.concord.jcache;
+
+import io.concord.settings.ClientSettings;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.WeakHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import javax.cache.CacheException;
+import javax.cache.CacheManager;
+import javax.cache.configuration.OptionalFeature;
+import javax.cache.spi.CachingProvider;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSR-107 provider of Concord, which {@code Caching.getCachingProvider()} finds. It has one cache manager for each pair of
+ * URI and class loader, and each manager has its own connection. Opening a manager does not wait for the cluster.
+ */
+public class ConcordCachingProvider implements CachingProvider {
+    private final BiFunction<ManagerKey, Properties, ManagerEnvironment> environments;
+    private final Map<ClassLoader, Map<URI, ConcordCacheManager>> managers = new WeakHashMap<>();
+
+    /** Creates a provider. {@link java.util.ServiceLoader} calls this constructor. */
+    public ConcordCachingProvider() {
+        this(ManagerEnvironment::of);
+    }
+
+    /** @param environments creates the environment of a cache manager */
+    ConcordCachingProvider(BiFunction<ManagerKey, Properties, ManagerEnvironment> environments) {
+        this.environments = environments;
+    }
+
+    @Override
+    public CacheManager getCacheManager() {
+        return getCacheManager(getDefaultURI(), getDefaultClassLoader(), null);
+    }
+
+    @Override
+    public CacheManager getCacheManager(@Nullable URI uri, @Nullable ClassLoader classLoader) {
+        return getCacheManager(uri, classLoader, null);
+    }
+
+    /**
+     * Returns the cache manager of this URI and class loader, and creates it if there is none. A null URI or class loader stands
+     * for the default one. The properties apply only to a new manager.
+     *
+     * @throws CacheException if the URI or a property is invalid; the message says why
+     */
+    @Override
+    public synchronized CacheManager getCacheManager(
+            @Nullable URI uri, @Nullable ClassLoader classLoader, @Nullable Properties properties) {
+        var key = new ManagerKey(
+                uri == null ? getDefaultURI() : uri, classLoader == null ? getDefaultClassLoader() : classLoader);
+        return managers.computeIfAbsent(key.classLoader(), loader -> new HashMap<>())
+                .computeIfAbsent(key.uri(), unused -> made(key, properties));
+    }
+
+    private ConcordCacheManager made(ManagerKey key, @Nullable Properties given) {
+        var properties = new Properties();
+        if (given != null) {
+            given.stringPropertyNames().forEach(name -> properties.setProperty(name, given.getProperty(name)));
+            properties.putAll(given);
+        }
+        try {
+            var environment = environments.apply(key, properties);
+            var manager = new ConcordCacheManager(this, key, properties, environment);
+            environment.connection().attach(manager::close);
+            return manager;
+        } catch (IllegalArgumentException e) {
+            throw new CacheException("cannot create a cache manager for " + key.uri() + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public ClassLoader getDefaultClassLoader() {
+        var context = Thread.currentThread().getContextClassLoader();
+        return context == null ? ConcordCachingProvider.class.getClassLoader() : context;
+    }
+
+    @Override
+    public URI getDefaultURI() {
+        return ClientSettings.DEFAULT_URI;
+    }
+
+    @Override
+    public Properties getDefaultProperties() {
+        return new Properties();
+    }
+
+    @Override
+    public void close() {
+        close(manager -> true);
+    }
+
+    @Override
+    public void close(ClassLoader classLoader) {
+        close(manager -> manager.getClassLoader() == classLoader);
+    }
+
+    @Override
+    public void close(@Nullable URI uri, ClassLoader classLoader) {
+        var key = new ManagerKey(uri == null ? getDefaultURI() : uri, classLoader);
+        close(manager ->
+                manager.getClassLoader() == classLoader && manager.getURI().equals(key.uri()));
+    }
+
+    /** Closes the managers outside of the lock, because closing a cache calls application code. */
+    private void close(Predicate<ConcordCacheManager> chosen) {
+        List<ConcordCacheManager> closing = new ArrayList<>();
+        synchronized (this) {
+            managers.values()
+                    .forEach(ofLoader ->
+                            ofLoader.values().stream().filter(chosen).forEach(closing::add));
+        }
+        closing.forEach(ConcordCacheManager::close);
+    }
+
+    /** Removes a closed manager. The next request for its URI and class loader creates a new one. */
+    synchronized void forget(ConcordCacheManager manager) {
+        managers.values().forEach(ofLoader -> ofLoader.remove(manager.getURI(), manager));
+    }
+
+    @Override
+    public boolean isSupported(OptionalFeature feature) {
+        return false;
+    }
+}

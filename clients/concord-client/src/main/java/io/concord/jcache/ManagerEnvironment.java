@@ -1,0 +1,60 @@
+package io.concord.jcache;
+
+import io.concord.jcache.api.InvalidSettingsException;
+import io.concord.jcache.codec.Codecs;
+import io.concord.jcache.codec.SerialSettings;
+import io.concord.jcache.operation.Exceptions;
+import io.concord.settings.ClientSettings;
+import io.concord.settings.IllegalSettingsException;
+import io.concord.settings.NearSettings;
+import io.concord.transport.HttpStoreConnection;
+import io.concord.transport.StoreConnection;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Properties;
+
+/**
+ * The objects that the caches of one manager share.
+ *
+ * @param timeout the timeout of an operation
+ * @param unreadableIsMiss whether a value that this version of the application cannot decode is treated as absent
+ * @param near the settings of each cache's near cache
+ * @param ttls the time to live of entries, by cache name, for caches without an expiry policy
+ */
+record ManagerEnvironment(
+        StoreConnection connection,
+        Duration timeout,
+        boolean unreadableIsMiss,
+        Codecs codecs,
+        NearSettings near,
+        Map<String, Duration> ttls) {
+    /**
+     * Opens an HTTP connection with the application's settings.
+     *
+     * @throws InvalidSettingsException if the address or a setting is invalid
+     */
+    static ManagerEnvironment of(ManagerKey key, Properties properties) {
+        try {
+            return opened(key, properties);
+        } catch (IllegalSettingsException e) {
+            var invalid = new InvalidSettingsException(e.problems());
+            invalid.initCause(e.getCause());
+            throw invalid;
+        }
+    }
+
+    private static ManagerEnvironment opened(ManagerKey key, Properties properties) {
+        var settings = ClientSettings.read(key.uri(), properties, key.classLoader());
+        var values = settings.values();
+        var serial = SerialSettings.defaults()
+                .withFilter(values.serialFilter())
+                .withValueFormatProvider(values.valueFormatProvider());
+        return new ManagerEnvironment(
+                HttpStoreConnection.open(settings, Exceptions::of),
+                settings.transport().timeout(),
+                values.undecodableIsMiss(),
+                new Codecs(key.classLoader(), serial),
+                settings.near(),
+                settings.ttls());
+    }
+}

@@ -1,0 +1,118 @@
+package io.concord.jcache.near;
+
+import io.concord.core.model.Key;
+import io.concord.core.operation.DataOutcome.Found;
+import io.concord.transport.WatchObserver;
+import io.concord.transport.WatchedEvent;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Serves entries from memory while a watch invalidates them and they are provably not older than the bound. Must observe a watch
+ * of the namespace. Before it begins, and while it is refused, nothing is kept, and all reads go to the cluster.
+ */
+public final class BoundedNearCache implements NearCache, WatchObserver {
+    private final Reader reader;
+    private final NearEntries entries;
+    private final Freshness freshness;
+    private volatile boolean closed;
+
+    BoundedNearCache(Reader reader, NearEntries entries, Freshness freshness) {
+        this.reader = reader;
+        this.entries = entries;
+        this.freshness = freshness;
+    }
+
+    @Override
+    public CompletionStage<Found> get(Key key) {
+        if (freshness.holds()) {
+            var kept = entries.get(key);
+            if (kept.isPresent()) {
+                return CompletableFuture.completedStage(kept.get());
+            }
+        }
+        return read(key);
+    }
+
+    @Override
+    public boolean isBounded() {
+        return true;
+    }
+
+    @Override
+    public void invalidate(Key key) {
+        entries.invalidate(key);
+    }
+
+    @Override
+    public void invalidateAll() {
+        entries.clear();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        end();
+    }
+
+    /** Events only invalidate entries. */
+    @Override
+    public boolean wantsPrevious() {
+        return false;
+    }
+
+    @Override
+    public void begun(long revision) {
+        if (!closed) {
+            freshness.begin(revision);
+            entries.clear();
+        }
+    }
+
+    @Override
+    public void commitBegins(long revision) {}
+
+    @Override
+    public void event(WatchedEvent event) {
+        entries.invalidate(event.key());
+    }
+
+    @Override
+    public void commitEnds(long revision) {
+        freshness.reported(revision);
+    }
+
+    @Override
+    public void progress(long revision) {
+        freshness.reported(revision);
+    }
+
+    /** Discards all entries, because the lost changes may concern any of them. */
+    @Override
+    public void gap(long resumeRevision) {
+        begun(resumeRevision);
+    }
+
+    @Override
+    public void failed(RuntimeException failure) {
+        end();
+    }
+
+    private void end() {
+        freshness.end();
+        entries.clear();
+    }
+
+    private CompletionStage<Found> read(Key key) {
+        var ticket = entries.begin(key);
+        var sentNanos = freshness.asked();
+        return reader.get(key).whenComplete((found, failure) -> {
+            if (failure != null || closed || !freshness.follows()) {
+                entries.drop(ticket);
+            } else {
+                entries.keep(ticket, found);
+                freshness.read(sentNanos, found.revision());
+            }
+        });
+    }
+}

@@ -1,0 +1,189 @@
+package io.concord.settings;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All settings of the client with default, bounds and description. A test compares them with {@code
+ * docs/client-configuration.md}.
+ */
+public enum ClientKey {
+    ENDPOINTS(
+            "concord.client.endpoints",
+            "addresses of the cluster: `concord://h1:9443,h2:9443/`, `concord+http://h1:9080/`, or a "
+                    + "list of `https://` and `http://` addresses; `concord:mem:NAME` or `concord:file:DIRECTORY` for an embedded store"),
+    TOKEN(
+            "concord.client.token",
+            "bearer token, alone or with its header; prefer a file or a supplier, which can renew it"),
+    TOKEN_FILE(
+            "concord.client.token-file",
+            "file with the token, alone or as a line `Authorization: Bearer …`; the client reads it "
+                    + "again when it changes"),
+    TOKEN_SUPPLIER(
+            "concord.client.token-supplier", "a `TokenSupplier`: an object in the properties, or the name of a class"),
+    TRUSTSTORE(
+            "concord.client.tls.truststore",
+            "trusted certificates: a PEM file or a key store; default: the certificates that the JDK " + "trusts"),
+    TRUSTSTORE_TYPE("concord.client.tls.truststore-type", "`PEM`, `PKCS12` or `JKS`; default: from the file name"),
+    TRUSTSTORE_PASSWORD("concord.client.tls.truststore-password", "password of the truststore"),
+    KEYSTORE("concord.client.tls.keystore", "key store with the client's own certificate, if the cluster requires one"),
+    KEYSTORE_TYPE("concord.client.tls.keystore-type", "`PKCS12` or `JKS`; default: from the file name"),
+    KEYSTORE_PASSWORD("concord.client.tls.keystore-password", "password of the key store and of the key in it"),
+    PROXY(
+            "concord.client.proxy",
+            "HTTP proxy between client and cluster, `host:port`; default: a direct connection, even if "
+                    + "the JVM has `https.proxyHost`"),
+    STANDING_CONNECTION(
+            "concord.client.standing-connection",
+            "`true` (default): requests share one connection that stays open (a WebSocket), which costs the "
+                    + "servers less and needs DNS only to open; where a server or proxy does not support it, the "
+                    + "client uses HTTP; `false`: each request is an HTTP request"),
+    TIMEOUT_MILLIS(
+            "concord.client.timeout-millis", 5_000, 1, 60_000, "time limit of an operation, including all retries"),
+    CONNECT_TIMEOUT_MILLIS(
+            "concord.client.connect-timeout-millis", 1_000, 1, 60_000, "time limit for connecting to one endpoint"),
+    REQUESTS_IN_FLIGHT_MAX(
+            "concord.client.requests-in-flight-max",
+            2,
+            1,
+            64,
+            "concurrent requests to one endpoint; further operations wait and share the next request. A "
+                    + "higher value makes batches smaller, which costs throughput and helps on a slow network"),
+    OPERATIONS_MAX(
+            "concord.client.operations-max",
+            10_000,
+            1,
+            1_000_000,
+            "operations that wait or are in flight; further ones fail at once"),
+    OPERATION_BYTES_MAX(
+            "concord.client.operation-bytes-max",
+            67_108_864,
+            1_024,
+            Integer.MAX_VALUE,
+            "bytes of keys and values that wait or are in flight; further operations fail at once"),
+    BATCH_OPERATIONS_MAX(
+            "concord.client.batch-operations-max",
+            500,
+            1,
+            4_096,
+            "operations in one request; the server's limit is `concord.limits.batch-operations-max`"),
+    BATCH_BYTES_MAX(
+            "concord.client.batch-bytes-max",
+            1_048_576,
+            1_024,
+            64 * 1_048_576,
+            "bytes in one request, unless it has a single operation; the server's limit is "
+                    + "`concord.limits.batch-bytes-max`"),
+    SERIAL_FILTER(
+            "concord.client.serial-filter",
+            "additional classes that Java serialization may read, for example "
+                    + "`com.acme.**;!com.acme.internal.*`; declared types and value types of the JDK are always "
+                    + "allowed. A property that begins with `;` adds to the value of the other sources"),
+    VALUE_FORMAT_PROVIDER(
+            "concord.client.value-format-provider",
+            "class name of a `ValueFormatProvider`, for your own value format; default: the one that "
+                    + "`ServiceLoader` finds"),
+    UNDECODABLE(
+            "concord.client.undecodable",
+            "result of reading an entry that this version of the application cannot decode: `error` "
+                    + "(default) or `miss`"),
+    NEAR_CACHE(
+            "concord.client.near-cache",
+            "what `get` may read from the client's memory: nothing (`off`, the default), values that the "
+                    + "cluster confirms as unchanged (`validated`: linearizable, saves bytes), or values of "
+                    + "limited age (`bounded`: saves requests)"),
+    NEAR_CACHE_STALENESS_MILLIS(
+            "concord.client.near-cache-staleness-millis",
+            20_000,
+            1,
+            3_600_000,
+            "maximum age of a value of a `bounded` near cache; use several times the server's "
+                    + "`concord.watch.progress-millis`, or the cache has few hits"),
+    NEAR_CACHE_ENTRIES_MAX(
+            "concord.client.near-cache-entries-max",
+            10_000,
+            1,
+            10_000_000,
+            "entries that each near cache keeps; the least recently used ones are evicted"),
+    NEAR_CACHE_BYTES_MAX(
+            "concord.client.near-cache-bytes-max",
+            67_108_864,
+            1_024,
+            Integer.MAX_VALUE,
+            "approximate bytes of keys and values that each near cache keeps");
+
+    /** Variables that {@code concord dev env} prints. */
+    private static final String ENDPOINTS_VARIABLE = "CONCORD_ENDPOINTS";
+
+    private static final String TOKEN_VARIABLE = "CONCORD_TOKEN";
+
+    private final String key;
+    private final long standard;
+    private final long min;
+    private final long max;
+    private final String why;
+
+    /** A text setting without a default. */
+    ClientKey(String key, String why) {
+        this(key, 0, 0, 0, why);
+    }
+
+    /** A numeric setting. */
+    ClientKey(String key, long standard, long min, long max, String why) {
+        this.key = key;
+        this.standard = standard;
+        this.min = min;
+        this.max = max;
+        this.why = why;
+    }
+
+    /** Returns the name of the property, for example {@code concord.client.timeout-millis}. */
+    public String key() {
+        return key;
+    }
+
+    /**
+     * Returns the environment variables of this setting, for example {@code CONCORD_CLIENT_TIMEOUT_MILLIS}. The first one that is
+     * set counts.
+     */
+    public List<String> variables() {
+        var own = variable(key);
+        // Spring Boot removes dashes.
+        var boots = variable(key.replace("-", ""));
+        return switch (this) {
+            case ENDPOINTS -> List.of(own, ENDPOINTS_VARIABLE);
+            case TOKEN -> List.of(own, TOKEN_VARIABLE);
+            default -> own.equals(boots) ? List.of(own) : List.of(own, boots);
+        };
+    }
+
+    /** Returns the default of a numeric setting. */
+    public Optional<Long> standard() {
+        return max == 0 ? Optional.empty() : Optional.of(standard);
+    }
+
+    /** Returns the description in Markdown. */
+    public String why() {
+        return why;
+    }
+
+    long min() {
+        return min;
+    }
+
+    long max() {
+        return max;
+    }
+
+    static Stream<ClientKey> all() {
+        return Arrays.stream(values());
+    }
+
+    /** Returns the environment variable of a property as MicroProfile Config names it. */
+    public static String variable(String property) {
+        return property.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
+    }
+}

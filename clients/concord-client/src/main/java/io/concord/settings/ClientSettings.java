@@ -1,0 +1,100 @@
+package io.concord.settings;
+
+import io.concord.spi.EmbeddedLink;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+
+/**
+ * The settings of a connection. Their text never shows a secret.
+ *
+ * @param address the endpoints of the cluster
+ * @param token the source of the bearer token
+ * @param tls the trusted certificates and the client's own one
+ * @param transport timeouts and limits
+ * @param values how values are encoded and decoded
+ * @param near the settings of the near caches
+ * @param proxy the HTTP proxy to the cluster; empty for a direct connection
+ * @param standingConnection whether requests may go over a standing connection
+ * @param ttls times to live for caches whose configuration does not set an expiry policy, by the names of the caches
+ * @param embedded the store in this JVM; it replaces address and token when the client connects, see {@link #at}
+ */
+public record ClientSettings(
+        ClusterAddress address,
+        TokenOrigin token,
+        TlsSettings tls,
+        TransportSettings transport,
+        ValueSettings values,
+        NearSettings near,
+        Optional<InetSocketAddress> proxy,
+        boolean standingConnection,
+        Map<String, Duration> ttls,
+        Optional<EmbeddedAddress> embedded) {
+
+    /**
+     * The URI of the default manager. It names no host: the address is the {@link ClientKey#ENDPOINTS} of the settings, or by
+     * default the local cluster that {@code concord dev} starts.
+     */
+    public static final URI DEFAULT_URI = URI.create("concord:default");
+
+    /** Creates settings with defaults for values, and without a near cache. */
+    public ClientSettings(ClusterAddress address, TokenOrigin token, TlsSettings tls, TransportSettings transport) {
+        this(
+                address,
+                token,
+                tls,
+                transport,
+                ValueSettings.STANDARD,
+                NearSettings.STANDARD,
+                Optional.empty(),
+                true,
+                Map.of(),
+                Optional.empty());
+    }
+
+    /** Returns these settings for a client of an embedded store. */
+    public ClientSettings at(EmbeddedLink link) {
+        return new ClientSettings(
+                new ClusterAddress(List.of(link.endpoint())),
+                new TokenOrigin.Fixed(link.token()),
+                tls,
+                transport,
+                values,
+                near,
+                proxy,
+                standingConnection,
+                ttls,
+                embedded);
+    }
+
+    /** The address of the local cluster that {@code concord dev} starts. */
+    static final ClusterAddress LOCAL =
+            ClusterAddress.parse(URI.create("concord+http://127.0.0.1:9080,127.0.0.1:9081,127.0.0.1:9082/"));
+
+    /** Returns the default settings for an address. */
+    public static ClientSettings of(ClusterAddress address) {
+        return new ClientSettings(address, new TokenOrigin.None(), TlsSettings.STANDARD, TransportSettings.STANDARD);
+    }
+
+    /**
+     * Reads the settings of a manager. Each setting comes from the first of these sources that has it: the properties, the URI,
+     * the system properties, the environment variables, the file {@code concord.properties} on the class path, the defaults.
+     *
+     * @param uri of the manager; {@link #DEFAULT_URI} leaves the address to the other sources
+     * @param properties as the application gave them; keys that do not begin with {@code concord.} are ignored
+     * @param loader of the manager; finds the file and the classes that the settings name
+     * @throws IllegalSettingsException listing all problems
+     */
+    public static ClientSettings read(URI uri, Properties properties, ClassLoader loader) {
+        return read(uri, properties, loader, System.getProperties(), System.getenv());
+    }
+
+    static ClientSettings read(
+            URI uri, Properties properties, ClassLoader loader, Properties system, Map<String, String> variables) {
+        return new SettingsReader(SettingSources.of(properties, system, variables, loader), loader).read(uri);
+    }
+}

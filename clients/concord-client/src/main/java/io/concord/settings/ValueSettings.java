@@ -1,0 +1,15 @@
+package io.concord.settings;
+
+/**
+ * How the values of caches are encoded and decoded.
+ *
+ * @param serialFilter classes that Java serialization may read, in the syntax of {@link java.io.ObjectInputFilter}; may be empty
+ * @param valueFormatProvider the class name of a {@code ValueFormatProvider}; empty for those that a service loader finds
+ * @param undecodableIsMiss whether an entry that this version of the application cannot decode counts as a miss
+ */
+public record ValueSettings(String serialFilter, String valueFormatProvider, boolean undecodableIsMiss) {
+    static final String ERROR = "error";
+    static final String MISS = "miss";
+
+    public static final ValueSettings STANDARD = new ValueSettings("", "", false);
+}

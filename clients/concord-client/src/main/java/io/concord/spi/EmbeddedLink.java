@@ -1,0 +1,38 @@
+package io.concord.spi;
+
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+
+/** The way of one client to a store in its JVM. The client speaks HTTP with the store, as with a cluster. */
+public interface EmbeddedLink extends AutoCloseable {
+    /** A client, as the store knows it. */
+    interface Client extends AutoCloseable {
+        /**
+         * Finds out now which leases and locks the client has lost, instead of with the next renewal. The store calls this after
+         * a test has moved the time or removed a lock.
+         *
+         * @param mayAsk false if the store would not answer, so that only the clock can tell
+         * @return completes when the client has told the application of all losses
+         */
+        default CompletableFuture<?> checkLeases(boolean mayAsk) {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        void close();
+    }
+
+    URI endpoint();
+
+    String token();
+
+    /** Returns {@link System#nanoTime} plus the time by which tests have advanced the store. */
+    long nanoTime();
+
+    /** Names the client that uses this link. The store closes it when it is closed itself. */
+    void attach(Client client);
+
+    /** Ends the link. Idempotent. */
+    @Override
+    void close();
+}

@@ -1,0 +1,107 @@
+package io.concord.transport;
+
+import io.concord.core.format.FormatException;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.ErrorCode.Effect;
+import io.concord.core.protocol.Headers;
+import io.concord.core.protocol.batch.BatchCodec;
+import io.concord.core.protocol.batch.ConnectionAnswer;
+import io.concord.core.protocol.client.ErrorAnswer;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/** Reads answers by HTTP and over standing connections, including those that come from a proxy or another server. */
+final class AnswerReader {
+    private static final int OK = 200;
+    private static final int NO_CONTENT = 204;
+    private static final String JSON = "application/json";
+
+    private AnswerReader() {}
+
+    static Answer read(HttpResponse<byte[]> response) {
+        return read(response.statusCode(), response.headers(), response.body());
+    }
+
+    /** Reads the answer to a batch that came over a standing connection. */
+    static Answer read(ConnectionAnswer head, byte[] body) {
+        return read(head.status(), headers(head, BatchCodec.MEDIA_TYPE), body);
+    }
+
+    /** Reads the answer to a request other than a batch, which is JSON or has no body. */
+    static Answer readOther(HttpResponse<byte[]> response) {
+        return response.statusCode() == NO_CONTENT
+                ? new Answer.Responded(
+                        response.headers().firstValue(Headers.DELETED).orElse(""))
+                : readOther(response.statusCode(), response.headers(), response.body());
+    }
+
+    /** Like {@link #readOther(HttpResponse)}, for an answer that came over a standing connection. */
+    static Answer readOther(ConnectionAnswer head, byte[] body) {
+        return readOther(head.status(), headers(head, JSON), body);
+    }
+
+    private static Answer readOther(int status, HttpHeaders headers, byte[] body) {
+        var type = headers.firstValue("Content-Type").orElse("");
+        if (status < OK || status > NO_CONTENT) {
+            return failed(status, headers, body);
+        }
+        return type.startsWith(JSON)
+                ? new Answer.Responded(new String(body, StandardCharsets.UTF_8))
+                : new Answer.NotServed("the answer is not JSON but '" + type + "'", true);
+    }
+
+    private static HttpHeaders headers(ConnectionAnswer head, String contentType) {
+        var headers = Map.of(
+                "Content-Type", List.of(contentType),
+                "Retry-After", List.of(Integer.toString(head.retryAfterSeconds())));
+        return HttpHeaders.of(headers, (name, value) -> true);
+    }
+
+    private static Answer read(int status, HttpHeaders headers, byte[] body) {
+        return status == OK ? replied(headers, body) : failed(status, headers, body);
+    }
+
+    private static Answer failed(int status, HttpHeaders headers, byte[] body) {
+        var error = error(status, headers, body);
+        return error.effect() == Effect.REFUSED
+                ? new Answer.Refused(code(error), error.detail(), error.isLocal())
+                : new Answer.NotServed(
+                        reason(error),
+                        error.effect() == Effect.INDETERMINATE,
+                        error.pause().toNanos());
+    }
+
+    static ErrorAnswer error(int status, HttpHeaders headers, byte[] body) {
+        return ErrorAnswer.of(status, headers, new String(body, StandardCharsets.UTF_8));
+    }
+
+    /** Returns the error with its code, if it has one, for messages. */
+    static String reason(ErrorAnswer error) {
+        return error.code().map(code -> code + ": ").orElse("") + error.detail();
+    }
+
+    /** Returns the code for exceptions. A refusal by a proxy gets the one of Concord that is closest. */
+    private static String code(ErrorAnswer error) {
+        return switch (error.status()) {
+            case 401 -> ErrorCode.UNAUTHORIZED.code();
+            case 403 -> error.code().orElse(ErrorCode.FORBIDDEN.code());
+            case 413 -> error.code().orElse(ErrorCode.TOO_LARGE.code());
+            default -> error.code().orElse(ErrorCode.INVALID_REQUEST.code());
+        };
+    }
+
+    private static Answer replied(HttpHeaders headers, byte[] body) {
+        var type = headers.firstValue("Content-Type").orElse("");
+        if (!type.equals(BatchCodec.MEDIA_TYPE)) {
+            return new Answer.NotServed("the answer is not a batch but '" + type + "'", true);
+        }
+        try {
+            return new Answer.Replied(BatchCodec.decodeResponse(body));
+        } catch (FormatException e) {
+            return new Answer.NotServed("the answer cannot be read: " + e.getMessage(), true);
+        }
+    }
+}

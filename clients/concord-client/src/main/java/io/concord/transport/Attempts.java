@@ -1,0 +1,200 @@
+package io.concord.transport;
+
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.client.LocalRefusals;
+import io.concord.settings.TransportSettings;
+import java.net.URI;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forms batches, and decides what the answer to one means for its operations, for its endpoint and for later batches. Guarded by
+ * the lock of the {@link Dispatcher}.
+ */
+final class Attempts {
+    private static final long RETRY_NANOS_FIRST = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long REST_NANOS_FIRST = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    private final Endpoints endpoints;
+    private final TransportEnvironment environment;
+    private final ClusterTime time = new ClusterTime();
+    private final RetryBudget budget;
+    private final Backoff retries;
+    private final Backoff rests;
+    private int batchOperationsMax;
+    private long batchBytesMax;
+    private boolean askedForTime;
+
+    Attempts(TransportSettings settings, Endpoints endpoints, TransportEnvironment environment) {
+        this.endpoints = endpoints;
+        this.environment = environment;
+        this.budget = new RetryBudget(now());
+        this.retries = new Backoff(RETRY_NANOS_FIRST, PAUSE_NANOS_MAX, environment.random());
+        this.rests = new Backoff(REST_NANOS_FIRST, PAUSE_NANOS_MAX, environment.random());
+        this.batchOperationsMax = settings.batchOperationsMax();
+        this.batchBytesMax = settings.batchBytesMax();
+    }
+
+    long clusterTimeMillis() {
+        return time.now(now());
+    }
+
+    RetryBudget budget() {
+        return budget;
+    }
+
+    /**
+     * Takes the operations that are ready into a batch for an endpoint. The first batch has no operations; it asks for the
+     * cluster's time, and all others wait for its answer.
+     *
+     * @return null if there is nothing to send now
+     */
+    @Nullable Batch begin(OperationQueue queue, Endpoint endpoint) {
+        if (!askedForTime && endpoint.inFlight() > 0) {
+            return null;
+        }
+        var batch = new Batch(endpoint, batchOperationsMax, batchBytesMax);
+        if (askedForTime) {
+            queue.takeInto(batch);
+            if (batch.operations().isEmpty()) {
+                return null;
+            }
+        }
+        long stamp = time.now(now());
+        batch.operations().forEach(pending -> pending.begin(stamp));
+        endpoint.began();
+        return batch;
+    }
+
+    /**
+     * Records the answer for the endpoint and for each operation.
+     *
+     * @return how long the operations pause before they are sent again; 0 if they need no pause, such as before the first retry
+     *     at another endpoint
+     */
+    long end(Batch batch, Answer answer, boolean tokenRenewed) {
+        var operations = batch.operations();
+        batch.endpoint().ended();
+        askedForTime |= !(answer instanceof Answer.NotServed);
+        var verdicts = verdicts(batch, answer, tokenRenewed);
+        for (int i = 0; i < operations.size(); i++) {
+            operations.get(i).end(verdicts.get(i));
+        }
+        int attempts = operations.stream()
+                .filter(pending -> !pending.isDone())
+                .mapToInt(Pending::attempts)
+                .max()
+                .orElse(1);
+        var atOnce = verdicts.stream().noneMatch(Attempts::isTrouble);
+        return atOnce ? 0 : pauseNanos(attempts);
+    }
+
+    /** Returns the pause after this number of attempts without success. The first retry needs none at another endpoint. */
+    long pauseNanos(int attempts) {
+        return attempts == 1 && endpoints.restNanos(now()) == 0 ? 0 : retries.nanos(attempts);
+    }
+
+    /** Records an answer that has no replies for the endpoint that gave it. */
+    void note(Endpoint endpoint, Answer answer) {
+        if (answer instanceof Answer.Refused refused) {
+            endpoint.noted(refused.code() + ": " + refused.detail(), now());
+        } else if (answer instanceof Answer.NotServed notServed) {
+            endpoint.failed(notServed.reason(), rests, now());
+            endpoint.restsAtLeast(notServed.restNanos(), now());
+        } else {
+            endpoint.served();
+            budget.served();
+        }
+    }
+
+    private List<Verdict> verdicts(Batch batch, Answer answer, boolean tokenRenewed) {
+        if (answer instanceof Answer.Replied replied) {
+            return replied(batch, replied);
+        }
+        note(batch.endpoint(), answer);
+        if (answer instanceof Answer.Refused refused) {
+            return refused(batch, refused, tokenRenewed);
+        }
+        var notServed = (Answer.NotServed) answer;
+        return each(batch, pending -> new Verdict.Again(notServed.reason(), notServed.maybeCarriedOut(), false));
+    }
+
+    private List<Verdict> replied(Batch batch, Answer.Replied replied) {
+        var endpoint = batch.endpoint();
+        var operations = batch.operations();
+        var replies = replied.response().replies();
+        if (replies.size() != operations.size()) {
+            var reason =
+                    "the answer has " + replies.size() + " replies; the number of operations is " + operations.size();
+            endpoint.failed(reason, rests, now());
+            return each(batch, pending -> new Verdict.Again(reason, true, false));
+        }
+        time.learn(replied.response().timeMillis(), now());
+        var verdicts = IntStream.range(0, operations.size())
+                .mapToObj(i -> Verdicts.reply(operations.get(i), replies.get(i), endpoint.uri()))
+                .toList();
+        var troubles = verdicts.stream()
+                .filter(Attempts::isTrouble)
+                .map(verdict -> ((Verdict.Again) verdict).reason())
+                .toList();
+        if (!troubles.isEmpty() && troubles.size() == verdicts.size()) {
+            endpoint.failed(troubles.get(0), rests, now());
+            return verdicts;
+        }
+        troubles.stream().findFirst().ifPresent(reason -> endpoint.noted(reason, now()));
+        endpoint.served();
+        budget.served();
+        return verdicts;
+    }
+
+    private static boolean isTrouble(Verdict verdict) {
+        return verdict instanceof Verdict.Again again && !again.atOnce();
+    }
+
+    /** Handles a refused batch. If it was too large, its operations are sent again, and all batches are smaller from now on. */
+    private List<Verdict> refused(Batch batch, Answer.Refused refused, boolean tokenRenewed) {
+        int operations = batch.operations().size();
+        if (refused.code().equals(ErrorCode.TOO_LARGE.code()) && operations > 1) {
+            batchOperationsMax = Math.max(1, Math.min(batchOperationsMax, operations / 2));
+            batchBytesMax = Math.min(batchBytesMax, batch.bytes() / 2);
+            return each(batch, pending -> new Verdict.Again(refused.code(), false, true));
+        }
+        if (!refused.isLocal()) {
+            return each(batch, pending -> Verdicts.refused(pending, refused.code(), refused.detail()));
+        }
+        endpoints.leave(batch.endpoint());
+        return each(
+                batch,
+                pending -> tokenRenewed && pending.renewToken()
+                        ? new Verdict.Again(refused.code(), false, true)
+                        : refusedHere(pending, refused, batch.endpoint().uri()));
+    }
+
+    /** Asks the other endpoints before an operation is refused. If they do not serve now, pauses between the attempts. */
+    private Verdict refusedHere(Pending pending, Answer.Refused refused, URI endpoint) {
+        var refusals = pending.refusals();
+        boolean isFirst = refusals.add(endpoint);
+        return areFinal(refusals)
+                ? Verdicts.refused(pending, refused.code(), refused.detail())
+                : new Verdict.Again(refused.code(), false, isFirst);
+    }
+
+    /** Returns whether no other endpoint may serve what these endpoints refused. */
+    boolean areFinal(LocalRefusals refusals) {
+        return endpoints.all().stream()
+                        .noneMatch(other -> !refusals.contains(other.uri()) && other.restsNanos(now()) == 0)
+                && refusals.areFinal(endpoints.all().stream().map(Endpoint::uri).toList());
+    }
+
+    private static List<Verdict> each(Batch batch, Function<Pending, Verdict> judge) {
+        return batch.operations().stream().map(judge).toList();
+    }
+
+    private long now() {
+        return environment.nanoTime().getAsLong();
+    }
+}

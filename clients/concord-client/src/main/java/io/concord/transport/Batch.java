@@ -1,0 +1,94 @@
+package io.concord.transport;
+
+import io.concord.core.protocol.batch.BatchCodec;
+import io.concord.core.protocol.batch.BatchRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The operations of one request to an endpoint, within its limits. A single operation is accepted whatever its size. Guarded by
+ * the lock of the {@link Dispatcher} until the batch is sent.
+ */
+final class Batch {
+    /** Share of the remaining time that one attempt may take, so that a silent endpoint leaves time for others. */
+    private static final double SHARE_OF_TIME = 0.4;
+
+    private static final long ATTEMPT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final Endpoint endpoint;
+    private final int operationsMax;
+    private final long bytesMax;
+    private final List<Pending> operations = new ArrayList<>();
+    private final List<OperationQueue.Lane> lanes = new ArrayList<>();
+    private long bytes;
+    private volatile Optional<String> token = Optional.empty();
+
+    Batch(Endpoint endpoint, int operationsMax, long bytesMax) {
+        this.endpoint = endpoint;
+        this.operationsMax = operationsMax;
+        this.bytesMax = bytesMax;
+    }
+
+    /** Adds an operation if there is room for it. */
+    boolean add(Pending pending) {
+        long size = pending.target().bytesMax();
+        if (!operations.isEmpty() && (operations.size() >= operationsMax || bytes + size > bytesMax)) {
+            return false;
+        }
+        bytes += size;
+        return operations.add(pending);
+    }
+
+    /** Records that operations come from this lane. */
+    void from(OperationQueue.Lane lane) {
+        lanes.add(lane);
+    }
+
+    Endpoint endpoint() {
+        return endpoint;
+    }
+
+    List<Pending> operations() {
+        return operations;
+    }
+
+    List<OperationQueue.Lane> lanes() {
+        return lanes;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /**
+     * Returns the request to send now.
+     *
+     * @param sentWith the token that it is sent with
+     * @param timeoutNanos the time that an operation has in all
+     */
+    Exchange.Post post(Optional<String> sentWith, long nowNanos, long timeoutNanos) {
+        token = sentWith;
+        long left = operations.stream()
+                .mapToLong(pending -> pending.deadlineNanos() - nowNanos)
+                .max()
+                .orElse(timeoutNanos);
+        return new Exchange.Post(
+                BatchCodec.encode(new BatchRequest(
+                        operations.stream().map(Pending::operation).toList())),
+                attemptNanos(left),
+                AnswerLimit.bytesOf(operations));
+    }
+
+    /** Returns how long one attempt may take, of the time that is left. */
+    static long attemptNanos(long leftNanos) {
+        long attempt = Math.min(leftNanos, Math.max((long) (leftNanos * SHARE_OF_TIME), ATTEMPT_NANOS_MIN));
+        return Math.max(attempt, TimeUnit.MILLISECONDS.toNanos(1));
+    }
+
+    /** Returns the token that the batch was sent with. */
+    Optional<String> token() {
+        return token;
+    }
+}

@@ -1,0 +1,332 @@
+package io.concord.transport;
+
+import io.concord.core.protocol.client.LocalRefusals;
+import io.concord.settings.TransportSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the operations of a connection. Whenever an endpoint can take another request, all operations that are ready are sent in
+ * one. A single lock guards everything; it is not held while requests are encoded or sent, nor while stages are completed.
+ */
+final class Dispatcher implements AutoCloseable {
+    private final Object lock = new Object();
+    private final TransportSettings settings;
+    private final TransportEnvironment environment;
+    private final TokenSource tokens;
+    private final Exchange exchange;
+    private final Endpoints endpoints;
+    private final Attempts attempts;
+    private final OperationQueue queue;
+    private final Gathering gathering = new Gathering();
+    private @Nullable Alarm alarm;
+    private boolean workerStarted;
+    private boolean awaitsEndpoint;
+    private boolean closed;
+
+    Dispatcher(
+            TransportSettings settings,
+            Endpoints endpoints,
+            TokenSource tokens,
+            Exchange exchange,
+            TransportEnvironment environment) {
+        this.settings = settings;
+        this.endpoints = endpoints;
+        this.tokens = tokens;
+        this.exchange = exchange;
+        this.environment = environment;
+        this.attempts = new Attempts(settings, endpoints, environment);
+        this.queue = new OperationQueue(settings);
+    }
+
+    /** Queues an operation. Its stage fails at once if a limit is reached or the connection is closed. */
+    void submit(Pending pending) {
+        Optional<Failure> refusal;
+        boolean sendsNow;
+        synchronized (lock) {
+            refusal = closed
+                    ? Optional.of(Failure.unavailable(pending.describe() + " was not sent: the connection is closed"))
+                    : queue.add(pending, now());
+            sendsNow = refusal.isEmpty() && added(pending);
+        }
+        if (refusal.isPresent()) {
+            pending.stage().completeExceptionally(environment.exceptions().apply(refusal.get()));
+        } else if (sendsNow) {
+            sendReady();
+        }
+    }
+
+    /** Sends requests to this endpoint from now on, because it is the leader's. */
+    void prefer(Endpoint leader) {
+        synchronized (lock) {
+            endpoints.prefer(leader, now());
+        }
+    }
+
+    /** Returns the endpoint that requests are sent to now. */
+    Endpoint current() {
+        synchronized (lock) {
+            return endpoints.current();
+        }
+    }
+
+    /** Returns whether no other endpoint may serve a request that these endpoints refused. */
+    boolean areFinal(LocalRefusals refusals) {
+        synchronized (lock) {
+            return attempts.areFinal(refusals);
+        }
+    }
+
+    /** Returns the cluster's time, which is known after the first answer to an operation. */
+    long clusterTimeMillis() {
+        synchronized (lock) {
+            return attempts.clusterTimeMillis();
+        }
+    }
+
+    /**
+     * Returns the endpoint for a request that is not a batch; empty while all are paused.
+     *
+     * @param failed the endpoint that did not serve the last attempt; null if there was none
+     */
+    Optional<Endpoint> usable(@Nullable Endpoint failed) {
+        synchronized (lock) {
+            return failed == null ? endpoints.usable(now()) : endpoints.after(failed, now());
+        }
+    }
+
+    /**
+     * Records the answer to a request that is not a batch.
+     *
+     * @param attempts how often the request has been sent
+     * @return how long it must wait before it is sent again
+     */
+    long answered(Endpoint endpoint, Answer answer, int attempts) {
+        synchronized (lock) {
+            if (answer instanceof Answer.NotServed notServed
+                    && notServed.restNanos() == 0
+                    && exchange.hasConnection(endpoint.uri())) {
+                endpoint.noted(notServed.reason(), now());
+            } else {
+                this.attempts.note(endpoint, answer);
+            }
+            if (answer instanceof Answer.NotServed) {
+                return Math.max(
+                        this.attempts.pauseNanos(attempts),
+                        this.attempts.budget().take(now()));
+            }
+            if (answer instanceof Answer.Refused refused && refused.isLocal()) {
+                endpoints.leave(endpoint);
+                return this.attempts.pauseNanos(attempts);
+            }
+            return 0;
+        }
+    }
+
+    /** Returns the failure of a request that is not a batch and had no answer. */
+    Failure unanswered(String what, boolean maybeCarriedOut, long submittedNanos, String why) {
+        synchronized (lock) {
+            return failure(what, maybeCarriedOut, submittedNanos, why);
+        }
+    }
+
+    /** Fails all open operations. Those that have been sent may still be carried out. */
+    @Override
+    public void close() {
+        List<Pending> all;
+        synchronized (lock) {
+            closed = true;
+            all = failed(queue.all(), "the connection was closed");
+        }
+        complete(all);
+    }
+
+    /**
+     * Arranges that an operation is sent and that it ends at its deadline.
+     *
+     * @return whether the current thread must send it now; otherwise a worker or the next answer does, and until then other
+     *     threads may add more
+     */
+    private boolean added(Pending pending) {
+        if (alarm == null || pending.deadlineNanos() - alarm.deadlineNanos() < 0) {
+            setAlarm();
+        }
+        if (gathering.isOpen()) {
+            return gathering.arrived();
+        }
+        if (queue.isIdle()) {
+            return true;
+        }
+        if (!workerStarted && endpoints.next(now()).isPresent()) {
+            workerStarted = true;
+            environment.worker().execute(this::sendReady);
+        }
+        return false;
+    }
+
+    /** Sends operations while some are ready and an endpoint can take a request. */
+    private void sendReady() {
+        for (var batch = nextBatch(); batch != null; batch = nextBatch()) {
+            send(batch);
+        }
+    }
+
+    private @Nullable Batch nextBatch() {
+        synchronized (lock) {
+            workerStarted = false;
+            if (closed || !queue.hasReady()) {
+                return null;
+            }
+            var endpoint = endpoints.next(now());
+            if (endpoint.isEmpty()) {
+                awaitEndpoint();
+                return null;
+            }
+            return attempts.begin(queue, endpoint.get());
+        }
+    }
+
+    private void send(Batch batch) {
+        tokens.current()
+                .thenCompose(token -> exchange.post(
+                        batch.endpoint().uri(),
+                        token,
+                        batch.post(token, now(), settings.timeout().toNanos())))
+                .exceptionally(failure -> new Answer.NotServed(Reasons.of(failure), false))
+                .thenAccept(answer -> answered(batch, answer));
+    }
+
+    private void answered(Batch batch, Answer answer) {
+        var renewed = answer.refusesToken() && tokens.renew(batch.token());
+        List<Pending> done;
+        boolean sendsNow;
+        synchronized (lock) {
+            long pauseNanos = attempts.end(batch, answer, renewed);
+            var again = queue.settle(batch);
+            if (again.isEmpty()) {
+                gather(batch.operations());
+            } else {
+                retry(again, pauseNanos);
+            }
+            sendsNow = !gathering.isOpen();
+            done = batch.operations().stream().filter(Pending::isDone).toList();
+        }
+        if (sendsNow) {
+            sendReady();
+        }
+        complete(done);
+    }
+
+    /** Waits briefly for new operations of the callers that were just answered, unless as many operations are waiting already. */
+    private void gather(List<Pending> answered) {
+        var callers =
+                (int) answered.stream().mapToLong(Pending::caller).distinct().count();
+        if (queue.waiting() < callers && gathering.begin(callers)) {
+            long round = gathering.round();
+            later(Gathering.NANOS_MAX, () -> gathering.timeIsOver(round));
+        }
+    }
+
+    /** Makes lanes ready again after a pause, and as soon as the retry budget allows it. Returns whether they are ready now. */
+    private boolean retry(List<OperationQueue.Lane> lanes, long pauseNanos) {
+        long wait = pauseNanos > 0 ? pauseNanos : attempts.budget().take(now());
+        if (wait > 0) {
+            later(wait, () -> retry(lanes, 0));
+            return false;
+        }
+        queue.resume(lanes);
+        return true;
+    }
+
+    /**
+     * If all endpoints are paused after failures, continues when the first pause ends. An endpoint with too many requests in
+     * flight needs no timer, because its next answer makes room.
+     */
+    private void awaitEndpoint() {
+        long rest = endpoints.restNanos(now());
+        if (rest > 0 && !awaitsEndpoint) {
+            awaitsEndpoint = true;
+            later(rest, () -> {
+                awaitsEndpoint = false;
+                return true;
+            });
+        }
+    }
+
+    /** Makes a change under the lock after a while. If it returns true, a worker then sends what is ready. */
+    private void later(long nanos, BooleanSupplier change) {
+        environment.timer().after(nanos, () -> {
+            boolean sendsNow;
+            synchronized (lock) {
+                sendsNow = change.getAsBoolean();
+            }
+            if (sendsNow) {
+                environment.worker().execute(this::sendReady);
+            }
+        });
+    }
+
+    /**
+     * The timer for the next deadline.
+     *
+     * @param off cancels the timer
+     */
+    private record Alarm(long deadlineNanos, Runnable off) {}
+
+    /** Sets the only timer to the earliest deadline. Completed operations do not reset it, so it may fire early. */
+    private void setAlarm() {
+        if (alarm != null) {
+            alarm.off().run();
+        }
+        alarm = queue.nextDeadlineNanos()
+                .map(next -> new Alarm(next, environment.timer().after(Math.max(1, next - now()), this::onDeadline)))
+                .orElse(null);
+    }
+
+    private void onDeadline() {
+        List<Pending> due;
+        synchronized (lock) {
+            due = failed(
+                    queue.dueBy(now()), "the timeout of " + settings.timeout().toMillis() + " ms has expired");
+            setAlarm();
+        }
+        complete(due);
+    }
+
+    /** Ends operations without an outcome. The caller must complete their stages. */
+    private List<Pending> failed(List<Pending> operations, String why) {
+        for (var pending : operations) {
+            pending.end(new Verdict.Failed(
+                    failure(pending.describe(), pending.maybeCarriedOut(), pending.submittedNanos(), why)));
+            queue.remove(pending);
+        }
+        return operations;
+    }
+
+    private Failure failure(String what, boolean maybeCarriedOut, long submittedNanos, String why) {
+        var details = why + "; " + endpoints.failuresSince(submittedNanos);
+        return maybeCarriedOut
+                ? Failure.indeterminate(what + " may have been carried out or not: " + details)
+                : Failure.unavailable(what + " was not carried out: " + details);
+    }
+
+    /** Completes stages on a callback thread, or on this thread if none can be had, so that no caller waits for ever. */
+    private void complete(List<Pending> done) {
+        if (done.isEmpty()) {
+            return;
+        }
+        Runnable all = () -> done.forEach(pending -> pending.complete(environment.exceptions()));
+        try {
+            environment.callbacks().execute(all);
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            all.run();
+        }
+    }
+
+    private long now() {
+        return environment.nanoTime().getAsLong();
+    }
+}

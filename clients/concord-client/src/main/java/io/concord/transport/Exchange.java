@@ -1,0 +1,60 @@
+package io.concord.transport;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Sends requests to endpoints. */
+interface Exchange {
+    /**
+     * A batch to send.
+     *
+     * @param body an encoded {@link io.concord.core.protocol.batch.BatchRequest}
+     * @param timeoutNanos how long the server may take
+     * @param answerBytesMax the maximum size of the answer
+     */
+    // Justification: the record is never compared, and the array is never changed.
+    @SuppressWarnings("ArrayRecordComponent")
+    record Post(byte[] body, long timeoutNanos, long answerBytesMax) {
+        /** Returns the timeout as it is sent to the server: at least 1. */
+        long timeoutMillis() {
+            return Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
+        }
+    }
+
+    /**
+     * Posts a batch.
+     *
+     * @return never fails; completes with {@link Answer.NotServed} shortly after the timeout at the latest
+     */
+    CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post);
+
+    /**
+     * Sends a request other than a batch.
+     *
+     * @param timeoutNanos how long the server may take
+     * @param heldNanos how long it may wait besides, before it answers
+     * @return completes like {@link #post}, or earlier with {@link Answer.NotServed#STILL_HELD}
+     */
+    CompletableFuture<Answer> send(
+            URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos);
+
+    /**
+     * Asks for the status of the cluster as this endpoint sees it, which is JSON.
+     *
+     * @return completes like {@link #post}
+     */
+    CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos);
+
+    /** Closes the standing connection to the endpoint, if there is one. */
+    default void disconnect(URI endpoint) {}
+
+    /**
+     * Returns whether batches to the endpoint have a connection of their own, so that failures of other requests do not affect
+     * them.
+     */
+    default boolean hasConnection(URI endpoint) {
+        return false;
+    }
+}

@@ -1,0 +1,207 @@
+package io.concord.transport;
+
+import io.concord.core.model.Limits;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.Routes;
+import io.concord.core.protocol.batch.BatchCodec;
+import io.concord.core.protocol.client.TransportFailure;
+import io.concord.settings.TransportSettings;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests with the JDK's HTTP client. Uses HTTP/1.1, because the client's HTTP/2 fails requests on GOAWAY and on limits of
+ * streams. Follows no redirects, so that the token reaches only the endpoints.
+ */
+final class HttpExchange implements Exchange, AutoCloseable {
+    /** Extra time to wait for the server's answer after the server's own timeout. */
+    static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** Maximum size of an answer other than a batch: a page of entries in JSON. */
+    static final long ANSWER_BYTES_MAX = 4L * Limits.VALUE_BYTES_CEILING;
+
+    /**
+     * Longest time for which one HTTP request is held. Its connection carries nothing meanwhile, so the client cannot tell whether
+     * it is dead.
+     */
+    private static final long HELD_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    private final Timer timer;
+    private final Executor aside;
+    private final Routing routing;
+    private final Map<Object, Runnable> underWay = new ConcurrentHashMap<>();
+    private final Set<String> answering = ConcurrentHashMap.newKeySet();
+    private final ClientEnd end;
+    private volatile @Nullable HttpClient client;
+
+    HttpExchange(TransportSettings settings, Optional<SSLContext> tls, Routing routing, ClientThreads threads) {
+        this.timer = threads.timer();
+        this.aside = threads.callbacks();
+        this.routing = routing;
+        this.end = new ClientEnd(threads.callbacks());
+        var builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(settings.connectTimeout())
+                .proxy(routing)
+                .executor(end);
+        tls.ifPresent(builder::sslContext);
+        this.client = builder.build();
+    }
+
+    @Override
+    public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
+        var request = request(endpoint, Routes.BATCH + "?" + timeout(post.timeoutMillis()), token)
+                .header("Content-Type", BatchCodec.MEDIA_TYPE)
+                .POST(HttpRequest.BodyPublishers.ofByteArray(post.body()))
+                .build();
+        return answer(
+                send(request, post.timeoutNanos() + GRACE_NANOS, post.answerBytesMax()), AnswerReader::read, endpoint);
+    }
+
+    @Override
+    public CompletableFuture<Answer> send(
+            URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos) {
+        var separator = request.target().indexOf('?') < 0 ? "?" : "&";
+        var timeout = timeout(Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)));
+        var builder = request(endpoint, request.target() + separator + timeout, token);
+        request.headers().forEach(builder::header);
+        if (request.isWrite()) {
+            builder.method(request.method(), HttpRequest.BodyPublishers.ofString(request.body()));
+        }
+        var sent = send(builder.build(), timeoutNanos + heldNanos + GRACE_NANOS, ANSWER_BYTES_MAX);
+        var answer = answer(sent, AnswerReader::readOther, endpoint);
+        if (heldNanos > HELD_NANOS_MAX) {
+            var limit = timer.after(
+                    HELD_NANOS_MAX,
+                    () -> aside.execute(() -> {
+                        answer.complete(Answer.NotServed.STILL_HELD);
+                        sent.cancel(true);
+                    }));
+            sent.whenComplete((response, failure) -> limit.run());
+        }
+        return answer;
+    }
+
+    private static String timeout(long millis) {
+        return QueryParameters.TIMEOUT + "=" + millis + "ms";
+    }
+
+    private CompletableFuture<Answer> answer(
+            CompletableFuture<HttpResponse<byte[]>> sent, Function<HttpResponse<byte[]>, Answer> reader, URI endpoint) {
+        return sent.handle((response, failure) -> {
+                    if (failure != null) {
+                        return notServed(failure, endpoint);
+                    }
+                    answering.add(endpoint.getAuthority());
+                    return CompletableFuture.completedFuture(reader.apply(response));
+                })
+                .thenCompose(answer -> answer);
+    }
+
+    /** If the connection to an endpoint breaks before its first answer, finds out on another thread whether it requires TLS. */
+    private CompletableFuture<Answer> notServed(Throwable failure, URI endpoint) {
+        var kind = TransportFailure.of(failure);
+        return kind != TransportFailure.BROKEN || answering.contains(endpoint.getAuthority())
+                ? CompletableFuture.completedFuture(Reasons.notServed(kind, failure, endpoint))
+                : CompletableFuture.supplyAsync(
+                        () -> Reasons.notServed(TransportFailure.of(failure, endpoint), failure, endpoint), aside);
+    }
+
+    @Override
+    public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
+        var request = request(endpoint, Routes.CLUSTER_STATUS, token).GET().build();
+        return answer(send(request, timeoutNanos, BoundedBody.PROBLEM_BYTES_MAX), AnswerReader::readOther, endpoint);
+    }
+
+    /** Returns the HTTP client, for requests that stay open, such as watches; null after {@link #close}. */
+    @Nullable HttpClient client() {
+        return client;
+    }
+
+    /** Creates a request that carries the token. */
+    static HttpRequest.Builder request(URI endpoint, String pathAndQuery, Optional<String> token) {
+        var request = HttpRequest.newBuilder(endpoint.resolve(pathAndQuery));
+        token.ifPresent(given -> request.header("Authorization", "Bearer " + given));
+        return request;
+    }
+
+    /** Fails the requests in flight and closes all connections. Does not wait for that. */
+    @Override
+    public void close() {
+        var ended = client;
+        client = null;
+        underWay.values().forEach(Runnable::run);
+        if (ended != null) {
+            end.of(ended);
+        }
+        routing.close();
+    }
+
+    private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request, long timeoutNanos, long answerBytesMax) {
+        var http = client;
+        if (http == null) {
+            return CompletableFuture.failedFuture(new IllegalArgumentException("the connection is closed"));
+        }
+        var known = lookUp(request);
+        // A separate future, so that the timeout holds even if the JDK's client takes long to give up a request.
+        var answered = begin(known, http, request, BoundedBody.handler(answerBytesMax));
+        var underWayKey = new Object();
+        underWay.put(underWayKey, () -> giveUp(known, answered));
+        var timeout = timer.after(timeoutNanos, () -> aside.execute(() -> giveUp(known, answered)));
+        answered.whenComplete((response, failure) -> {
+            timeout.run();
+            underWay.remove(underWayKey);
+        });
+        return answered;
+    }
+
+    /** Completes when the address that a request goes to is known. */
+    CompletableFuture<Void> lookUp(HttpRequest request) {
+        return routing.lookUp(request.uri());
+    }
+
+    /**
+     * Sends a request as soon as its address is known.
+     *
+     * @param known from {@link #lookUp}; if it fails first, the request is never sent
+     * @return completing it early ends the request
+     */
+    static <T> CompletableFuture<HttpResponse<T>> begin(
+            CompletableFuture<Void> known, HttpClient http, HttpRequest request, HttpResponse.BodyHandler<T> handler) {
+        var answered = new CompletableFuture<HttpResponse<T>>();
+        known.thenCompose(address -> {
+                    var sent = http.sendAsync(request, handler);
+                    answered.whenComplete((response, failure) -> sent.cancel(true));
+                    return sent;
+                })
+                .whenComplete((response, failure) -> {
+                    if (failure == null) {
+                        answered.complete(response);
+                    } else {
+                        answered.completeExceptionally(failure);
+                    }
+                });
+        answered.whenComplete((response, failure) -> known.cancel(false));
+        return answered;
+    }
+
+    private static void giveUp(CompletableFuture<?> known, CompletableFuture<?> answered) {
+        known.completeExceptionally(new UnresolvedAddressException());
+        answered.completeExceptionally(new HttpTimeoutException("no answer in time"));
+    }
+}

@@ -1,0 +1,215 @@
+package io.concord.transport;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Reply;
+import io.concord.core.protocol.Headers;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.settings.ClientSettings;
+import io.concord.settings.EmbeddedAddress;
+import io.concord.spi.EmbeddedLink;
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to a cluster over HTTP and WebSockets. It sends nothing before the first operation, so opening it never waits for
+ * the cluster.
+ */
+public final class HttpStoreConnection implements StoreConnection {
+    private final RequestIds requestIds = new RequestIds();
+    private final ClientThreads threads;
+    private final HttpExchange http;
+    private final Optional<StandingExchange> standing;
+    private final Liveness liveness;
+    private final Dispatcher dispatcher;
+    private final Requests requests;
+    private final LeaderSearch leaderSearch;
+    private final List<URI> uris;
+    private final TokenSource tokens;
+    private final TransportEnvironment environment;
+    private final Set<WatchStream> watches = ConcurrentHashMap.newKeySet();
+    private final @Nullable EmbeddedLink link;
+    private volatile boolean closed;
+
+    private HttpStoreConnection(
+            ClientSettings settings,
+            @Nullable EmbeddedLink link,
+            Function<Failure, ? extends RuntimeException> exceptions) {
+        this.link = link;
+        var tls = Tls.context(settings.tls());
+        threads = new ClientThreads();
+        environment = new TransportEnvironment(
+                System::nanoTime,
+                threads.timer(),
+                () -> ThreadLocalRandom.current().nextDouble(),
+                threads.workers(),
+                threads.callbacks(),
+                exceptions);
+        uris = settings.address().endpoints();
+        var routing = new Routing(settings, InetAddress::getByName, environment, threads.tunnels());
+        http = new HttpExchange(settings.transport(), tls, routing, threads);
+        standing = settings.standingConnection()
+                ? Optional.of(new StandingExchange(
+                        http,
+                        new Handshake(routing, tls),
+                        threads,
+                        environment,
+                        settings.transport().connectTimeout()))
+                : Optional.empty();
+        Exchange direct = standing.isPresent() ? standing.get() : http;
+        tokens = TokenSource.of(settings.token(), threads.callbacks(), System::nanoTime);
+        var endpoints = new Endpoints(
+                uris,
+                settings.transport().requestsInFlightMax(),
+                ThreadLocalRandom.current().nextInt(uris.size()),
+                System.nanoTime());
+        liveness = new Liveness(endpoints.all(), tokens, direct, environment);
+        var exchange = new JudgedExchange(direct, liveness);
+        dispatcher = new Dispatcher(settings.transport(), endpoints, tokens, exchange, environment);
+        requests = new Requests(
+                dispatcher,
+                tokens,
+                exchange,
+                environment,
+                settings.transport().timeout().toNanos());
+        leaderSearch = new LeaderSearch(endpoints.all(), dispatcher, tokens, exchange, environment);
+    }
+
+    /**
+     * Opens a connection. Reads the truststore and the key store, but no other file. Starts an embedded store that does not run.
+     *
+     * @param exceptions makes the exception of a failure
+     * @throws io.concord.settings.IllegalSettingsException if a file or that store cannot be used
+     */
+    public static HttpStoreConnection open(
+            ClientSettings settings, Function<Failure, ? extends RuntimeException> exceptions) {
+        var link = settings.embedded().map(EmbeddedAddress::link).orElse(null);
+        return new HttpStoreConnection(link == null ? settings : settings.at(link), link, exceptions);
+    }
+
+    @Override
+    public long nanoTime() {
+        return link == null ? System.nanoTime() : link.nanoTime();
+    }
+
+    @Override
+    public void attach(EmbeddedLink.Client client) {
+        if (link != null) {
+            link.attach(client);
+        }
+    }
+
+    @Override
+    public CompletionStage<Reply> read(BatchOperation.Read read) {
+        return submit(Pending.of(read));
+    }
+
+    @Override
+    public CompletionStage<Reply> read(BatchOperation.Read read, Duration left) {
+        return submit(Pending.of(read).within(left));
+    }
+
+    @Override
+    public CompletionStage<Reply> write(DataOperation.Change change) {
+        return submit(Pending.of(change, requestIds.next()));
+    }
+
+    @Override
+    public CompletionStage<Reply> write(DataOperation.Change change, Duration left) {
+        return submit(Pending.of(change, requestIds.next()).within(left));
+    }
+
+    /**
+     * Sends a request for what batches cannot do. If it changes something and has no id, it gets a new one.
+     *
+     * @return completes with the JSON of the answer, which for a deletion is the number of deleted entries; fails as the stages of
+     *     operations do
+     */
+    public CompletableFuture<String> send(Request request) {
+        leaderSearch.onOperation();
+        var isComplete = !request.isWrite() || request.headers().containsKey(Headers.IDEMPOTENCY_KEY);
+        return requests.send(isComplete ? request : request.withHeader(Headers.IDEMPOTENCY_KEY, newRequestId()));
+    }
+
+    /** Returns an id for a request that is sent several times, with different parameters. */
+    public String newRequestId() {
+        return requestIds.next().text();
+    }
+
+    /** Converts a deadline from the answer to an operation, which is in the cluster's time, to the time of this machine's clock. */
+    public Instant timeOf(long deadlineMillis) {
+        return Instant.now().plusMillis(Math.max(0, deadlineMillis - dispatcher.clusterTimeMillis()));
+    }
+
+    /**
+     * Reports the present state of the cluster and each change, in order, on a thread that the listener may block.
+     *
+     * @return removes the listener and ends its thread
+     */
+    public Runnable onState(Consumer<ClusterState> listener) {
+        var ordered = new StateListener(listener, threads.listeners());
+        var remove = liveness.listen(ordered);
+        return () -> {
+            remove.run();
+            ordered.close();
+        };
+    }
+
+    /** Returns the timer of the connection, whose tasks must not block. It drops them when the connection is closed. */
+    public Timer timer() {
+        return environment.timer();
+    }
+
+    /** Returns the threads that complete the stages of the connection. */
+    public Executor callbacks() {
+        return environment.callbacks();
+    }
+
+    @Override
+    public Subscription watch(Namespace namespace, WatchObserver observer) {
+        var stream = new WatchStream(namespace, observer, uris, liveness, tokens, http, environment);
+        watches.add(stream);
+        if (closed) {
+            stream.close();
+        }
+        threads.watcher(() -> {
+                    stream.run();
+                    watches.remove(stream);
+                })
+                .start();
+        return stream;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        watches.forEach(WatchStream::close);
+        requests.close();
+        dispatcher.close();
+        standing.ifPresent(StandingExchange::close);
+        http.close();
+        threads.close();
+        if (link != null) {
+            link.close();
+        }
+    }
+
+    private CompletionStage<Reply> submit(Pending pending) {
+        leaderSearch.onOperation();
+        dispatcher.submit(pending);
+        return pending.stage();
+    }
+}

@@ -1,0 +1,56 @@
+package io.concord.transport;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** An exchange that reports its answers to {@link Liveness}, and ends the attempts that an avoided member holds. */
+final class JudgedExchange implements Exchange {
+    private static final Answer AVOIDED = new Answer.NotServed("the member is silent or has no majority", true);
+
+    private final Exchange exchange;
+    private final Liveness liveness;
+
+    JudgedExchange(Exchange exchange, Liveness liveness) {
+        this.exchange = exchange;
+        this.liveness = liveness;
+    }
+
+    @Override
+    public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
+        return exchange.post(endpoint, token, post).thenApply(answer -> reported(endpoint, answer));
+    }
+
+    @Override
+    public CompletableFuture<Answer> send(
+            URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos) {
+        var sent = exchange.send(endpoint, token, request, timeoutNanos, heldNanos);
+        if (heldNanos == 0) {
+            return sent.thenApply(answer -> reported(endpoint, answer));
+        }
+        // A held answer does not count as served: the member has accepted its token long ago.
+        var held = sent.thenApply(answer ->
+                answer.isServing() || answer.equals(Answer.NotServed.STILL_HELD) ? answer : reported(endpoint, answer));
+        var end = liveness.depend(endpoint, () -> held.complete(AVOIDED));
+        return held.whenComplete((answer, failure) -> end.run());
+    }
+
+    @Override
+    public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
+        return exchange.status(endpoint, token, timeoutNanos);
+    }
+
+    @Override
+    public boolean hasConnection(URI endpoint) {
+        return exchange.hasConnection(endpoint);
+    }
+
+    private Answer reported(URI endpoint, Answer answer) {
+        if (answer.isServing()) {
+            liveness.served(endpoint);
+        } else {
+            liveness.doubt(endpoint);
+        }
+        return answer;
+    }
+}

@@ -1,0 +1,68 @@
+package io.concord.transport;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Reply;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.spi.EmbeddedLink;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A connection to a cluster, shared by the caches of a manager. Thread-safe. No method waits for the cluster. Operations on one
+ * key are carried out in the order of their submission, others in any order.
+ *
+ * <p>A stage completes with a reply that holds the outcome of the operation. An outcome of {@code Failed} or {@code
+ * RequestForgotten} completes it exceptionally instead, with the client's exception for the {@link Failure}.
+ */
+public interface StoreConnection extends AutoCloseable {
+
+    CompletionStage<Reply> read(BatchOperation.Read read);
+
+    /**
+     * Like {@link #read(BatchOperation.Read)}, but for a caller that has already used up part of its timeout and has only this
+     * much time left.
+     */
+    default CompletionStage<Reply> read(BatchOperation.Read read, Duration left) {
+        return read(read);
+    }
+
+    /** Carries out the change at most once, even if it has to be sent several times. */
+    CompletionStage<Reply> write(DataOperation.Change change);
+
+    /** Like {@link #write(DataOperation.Change)}, but with only this much time left. */
+    default CompletionStage<Reply> write(DataOperation.Change change, Duration left) {
+        return write(change);
+    }
+
+    /**
+     * Reports the changes of a namespace from now on, until the subscription is closed. Returns at once; {@link
+     * WatchObserver#begun} is called when the subscription is active.
+     */
+    Subscription watch(Namespace namespace, WatchObserver observer);
+
+    /** Returns the clock for times to live: {@link System#nanoTime}, plus the time by which an embedded store was advanced. */
+    default long nanoTime() {
+        return System.nanoTime();
+    }
+
+    /** Names the client that uses this connection. Only an embedded store calls the client. */
+    default void attach(EmbeddedLink.Client client) {}
+
+    /** Fails the operations in flight and releases threads and connections. Idempotent. */
+    @Override
+    void close();
+
+    /** A watch that continues until it is closed or the cluster refuses it. */
+    interface Subscription extends AutoCloseable {
+        /** Ends the watch without waiting. A call to the observer may still be running; no other follows. Idempotent. */
+        @Override
+        void close();
+
+        /** Returns why no endpoint serves the watch now; empty if one does, or if none has failed yet. */
+        default Optional<String> obstacle() {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.concord.transport;
+
+import io.concord.core.format.SavedText;
+import io.concord.settings.IllegalSettingsException;
+import io.concord.settings.TlsSettings;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the TLS context of a connection. Host names are always verified; nothing here can disable that. */
+final class Tls {
+    private static final String TRUSTSTORE = "the truststore ";
+    private static final String KEYSTORE = "the key store ";
+
+    private Tls() {}
+
+    /**
+     * Reads the truststore and the key store. Returns empty if the JDK's default context is enough.
+     *
+     * @throws IllegalSettingsException if a file cannot be used
+     */
+    static Optional<SSLContext> context(TlsSettings settings) {
+        if (settings.equals(TlsSettings.STANDARD)) {
+            return Optional.empty();
+        }
+        var trust = settings.truststore().map(Tls::trustManagers);
+        var keys = settings.keystore().map(Tls::keyManagers);
+        try {
+            var context = SSLContext.getInstance("TLS");
+            context.init(keys.orElse(null), trust.orElse(null), null);
+            return Optional.of(context);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalSettingsException(
+                    List.of("this JDK cannot create a TLS context: " + e.getMessage()), null);
+        }
+    }
+
+    private static TrustManager[] trustManagers(TlsSettings.Store store) {
+        try {
+            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(store.type().equals(TlsSettings.PEM) ? pem(store) : load(store));
+            return factory.getTrustManagers();
+        } catch (IOException | GeneralSecurityException e) {
+            throw unusable(TRUSTSTORE, store, e);
+        }
+    }
+
+    private static KeyManager[] keyManagers(TlsSettings.Store store) {
+        try {
+            var factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            factory.init(load(store), password(store));
+            return factory.getKeyManagers();
+        } catch (IOException | GeneralSecurityException e) {
+            throw unusable(KEYSTORE, store, e);
+        }
+    }
+
+    private static KeyStore pem(TlsSettings.Store store) throws IOException, GeneralSecurityException {
+        var trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        var in = new ByteArrayInputStream(SavedText.unmarked(Files.readAllBytes(store.file())));
+        for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+            trusted.setCertificateEntry("trusted-" + trusted.size(), certificate);
+        }
+        if (trusted.size() == 0) {
+            throw new IOException("the file contains no certificate");
+        }
+        return trusted;
+    }
+
+    private static KeyStore load(TlsSettings.Store store) throws IOException, GeneralSecurityException {
+        var loaded = KeyStore.getInstance(store.type());
+        try (var in = Files.newInputStream(store.file())) {
+            loaded.load(in, password(store));
+        }
+        return loaded;
+    }
+
+    private static char @Nullable [] password(TlsSettings.Store store) {
+        return store.password().map(String::toCharArray).orElse(null);
+    }
+
+    private static IllegalSettingsException unusable(String what, TlsSettings.Store store, Exception cause) {
+        return new IllegalSettingsException(
+                List.of(what + store.file() + " cannot be used as " + store.type() + ": " + cause.getMessage()), cause);
+    }
+}

@@ -1,0 +1,21 @@
+package io.concord.transport;
+
+import io.concord.core.operation.Reply;
+
+/** The result of an attempt for one operation. */
+sealed interface Verdict {
+
+    /** The operation has its outcome. */
+    record Completed(Reply reply) implements Verdict {}
+
+    /** The operation has failed and is not sent again. */
+    record Failed(Failure failure) implements Verdict {}
+
+    /**
+     * The operation must be sent again.
+     *
+     * @param maybeCarriedOut whether this attempt may have been carried out
+     * @param atOnce whether the retry needs no pause, because the endpoint was not the cause
+     */
+    record Again(String reason, boolean maybeCarriedOut, boolean atOnce) implements Verdict {}
+}

@@ -1,0 +1,77 @@
+package io.concord.transport;
+
+import io.concord.core.model.Escaped;
+import io.concord.core.operation.Refusal;
+import io.concord.core.operation.Reply;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.batch.BatchOutcome;
+import java.net.URI;
+
+/**
+ * Decides what an answer means for an operation: refused, unavailable (sent again) or indeterminate (sent again with the same
+ * request id). If an earlier attempt may have been carried out, only the store itself can refuse the operation. After any other
+ * refusal, the outcome stays unknown.
+ */
+final class Verdicts {
+    private Verdicts() {}
+
+    /** Evaluates the reply to one operation of a batch. */
+    static Verdict reply(Pending pending, Reply reply, URI endpoint) {
+        if (reply.outcome() instanceof Refusal.RequestForgotten) {
+            return forgotten(pending, endpoint);
+        }
+        if (!(reply.outcome() instanceof BatchOutcome.Failed failed)) {
+            return new Verdict.Completed(reply);
+        }
+        var detail = shortened(failed.detail(), pending);
+        return switch (failed.effect()) {
+            case REFUSED -> refused(pending, failed.code(), detail, reply.replayed());
+            case UNAVAILABLE -> new Verdict.Again(failed.code() + ": " + detail, false, false);
+            case INDETERMINATE -> new Verdict.Again(failed.code() + ": " + detail, true, false);
+        };
+    }
+
+    /** Returns the server's description with only the beginning of the key, which may be a secret. */
+    private static String shortened(String detail, Pending pending) {
+        var entry = pending.target().entry();
+        return entry == null
+                ? detail
+                : detail.replace(
+                        entry.key().toString(), Escaped.beginning(entry.key().text()));
+    }
+
+    /** Evaluates the refusal of a whole batch for one of its operations. */
+    static Verdict refused(Pending pending, String code, String detail) {
+        return refused(pending, code, detail, false);
+    }
+
+    private static Verdict refused(Pending pending, String code, String detail, boolean replayed) {
+        return new Verdict.Failed(refused(pending.describe(), pending.isIndeterminate() && !replayed, code, detail));
+    }
+
+    /**
+     * Returns the failure of a refused operation.
+     *
+     * @param isIndeterminate whether an earlier attempt may have been carried out
+     */
+    static Failure refused(String what, boolean isIndeterminate, String code, String detail) {
+        return isIndeterminate && !isOfTheStore(code)
+                ? Failure.indeterminate(what
+                        + " may have been carried out by an earlier attempt; the last one was refused: " + code + ": "
+                        + detail)
+                : Failure.refused(code, what + " was refused: " + code + ": " + detail);
+    }
+
+    private static boolean isOfTheStore(String code) {
+        return ErrorCode.of(code).filter(ErrorCode::isOfTheStore).isPresent();
+    }
+
+    private static Verdict forgotten(Pending pending, URI endpoint) {
+        if (pending.isIndeterminate()) {
+            return new Verdict.Failed(
+                    Failure.indeterminate(pending.describe() + " may have been carried out by an earlier attempt; "
+                            + endpoint + " has forgotten requests of that time"));
+        }
+        return new Verdict.Again("the time stamp of the first attempt was too old", false, true);
+    }
+}

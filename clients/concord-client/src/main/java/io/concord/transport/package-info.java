@@ -1,0 +1,8 @@
+/**
+ * The connection to a cluster: batches over HTTP/1.1, endpoints and their failures, tokens and retries. It knows the operations
+ * and their outcomes, but no caches.
+ */
+@NullMarked
+package io.concord.transport;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package io.concord.jcache;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import javax.cache.CacheException;
+import org.junit.jupiter.api.Test;
+
+/** The client brings no other library into an application. */
+class ClientArchitectureTest {
+    private static final JavaClasses CLIENT = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("io.concord.jcache", "io.concord.client", "io.concord.transport", "io.concord.settings", "io.concord.spi");
+
+    @Test
+    void the_client_depends_only_on_the_jdk_the_cache_api_and_the_protocol() {
+        classes()
+                .that()
+                // Only servlet containers load this class.
+                .haveNameNotMatching(".*\\.WebApplicationEnd(\\$.*)?")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        "java..",
+                        "javax.cache..",
+                        "javax.management..",
+                        "javax.net.ssl..",
+                        "org.jspecify..",
+                        "io.concord.core.protocol..",
+                        // The exceptions of the protocol's codecs.
+                        "io.concord.core.format..",
+                        "io.concord.core.model..",
+                        "io.concord.core.operation..",
+                        "io.concord.jcache..",
+"io.concord.settings..",
+"io.concord.spi..",
+"io.concord.transport..",
+                        "io.concord.client..")
+                .check(CLIENT);
+    }
+
+    /** An application that has no cache API uses the others. */
+    @Test
+    void only_the_provider_uses_the_cache_api() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "io.concord.client..", "io.concord.transport..", "io.concord.settings..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("javax.cache..")
+                .orShould()
+                .dependOnClassesThat(assignableTo(CacheException.class))
+                .check(CLIENT);
+    }
+
+    @Test
+    void packages_have_no_cycles() {
+        slices().matching("io.concord.(**)").should().beFreeOfCycles().check(CLIENT);
+    }
+
+    @Test
+    void the_api_package_does_not_depend_on_the_implementation() {
+        classes()
+                .that()
+                .resideInAPackage("io.concord.jcache.api..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideOutsideOfPackages(
+                        "io.concord.jcache",
+                        "io.concord.settings..",
+                        "io.concord.transport..",
+                        "io.concord.jcache.codec..",
+                        "io.concord.jcache.operation..",
+                        "io.concord.jcache.processor..",
+                        "io.concord.jcache.management..",
+                        "io.concord.jcache.event..")
+                .check(CLIENT);
+    }
+}

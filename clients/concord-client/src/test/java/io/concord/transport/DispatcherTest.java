@@ -1,0 +1,747 @@
+package io.concord.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Expiry;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Namespace;
+import io.concord.core.model.Precondition;
+import io.concord.core.model.Value;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Reply;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.core.protocol.batch.BatchResponse;
+import io.concord.jcache.api.IndeterminateException;
+import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.api.UnavailableException;
+import io.concord.jcache.operation.Exceptions;
+import io.concord.settings.TransportSettings;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Operations while endpoints fail, with the real state machine and a clock that the test controls. */
+class DispatcherTest {
+    private static final URI H1 = URI.create("https://h1:9443");
+    private static final URI H2 = URI.create("https://h2:9443");
+    private static final Answer REFUSED_CONNECTION = new Answer.NotServed("no connection: refused", false);
+    private static final Answer NO_LEADER = new Answer.NotServed("cluster-not-ready: no leader", false);
+
+    private final FakeTime time = new FakeTime();
+    private final FakeStore store = new FakeStore();
+    private final FakeExchange exchange = new FakeExchange(store);
+    private final RequestIds ids = new RequestIds();
+    private final ArrayDeque<Runnable> worker = new ArrayDeque<>();
+    private final TransportEnvironment environment =
+            new TransportEnvironment(time::nanoTime, time, () -> 0.5, worker::add, Runnable::run, Exceptions::of);
+    private Endpoints endpoints = new Endpoints(List.of(H1, H2), 4, 0, 0);
+    private Dispatcher dispatcher = dispatcher(settings(10_000), new FakeTokens("t1"));
+
+    /** Provides the tokens of a list, one after the other. */
+    private static final class FakeTokens implements TokenSource {
+        private final ArrayDeque<String> tokens;
+
+        FakeTokens(String... tokens) {
+            this.tokens = new ArrayDeque<>(List.of(tokens));
+        }
+
+        @Override
+        public CompletableFuture<Optional<String>> current() {
+            return CompletableFuture.completedFuture(Optional.of(tokens.getFirst()));
+        }
+
+        @Override
+        public boolean renew(Optional<String> rejected) {
+            if (tokens.size() == 1) {
+                return false;
+            }
+            tokens.removeFirst();
+            return true;
+        }
+    }
+
+    @Test
+    void operations_that_wait_during_a_request_are_sent_together() {
+        dispatcher = dispatcher(settings(10_000, 1), new FakeTokens("t1"));
+        exchange.hold();
+        var first = put("a", "0");
+        exchange.release();
+        exchange.hold();
+        var second = put("b", "0");
+        var later = IntStream.range(0, 10).mapToObj(i -> put("k" + i, "v")).toList();
+        exchange.release();
+        settle();
+
+        assertThat(first).isCompleted();
+        assertThat(second).isCompleted();
+        assertThat(later).allSatisfy(stage -> assertThat(stage).isCompleted());
+        assertThat(store.requests())
+                .extracting(request -> request.operations().size())
+                .containsExactly(1, 1, 10);
+    }
+
+    @Test
+    void callers_that_are_answered_together_share_their_next_request() throws InterruptedException {
+        answerTogether(3);
+
+        putAsAnother("a");
+        putAsAnother("b");
+        assertThat(worker).as("the third is awaited").isEmpty();
+        putAsAnother("c");
+
+        assertThat(sizeOfLastRequest()).isEqualTo(3);
+    }
+
+    @Test
+    void a_caller_waits_only_briefly_for_callers_that_do_not_return() throws InterruptedException {
+        answerTogether(3);
+        var requests = store.requests().size();
+
+        putAsAnother("a");
+        assertThat(store.requests()).hasSize(requests);
+        pass(Duration.ofMillis(1));
+
+        assertThat(sizeOfLastRequest()).isEqualTo(1);
+    }
+
+    @Test
+    void a_single_caller_with_many_operations_is_not_waited_for() {
+        prime();
+        exchange.hold();
+        var stages = IntStream.range(0, 4).mapToObj(i -> put("k" + i, "v")).toList();
+        settle();
+        exchange.release();
+        settle();
+        assertThat(stages).allSatisfy(stage -> assertThat(stage).isCompleted());
+
+        assertThat(put("a", "v")).isCompleted();
+    }
+
+    @Test
+    void stages_complete_even_if_no_callback_thread_is_available() {
+        dispatcher = new Dispatcher(
+                settings(10_000),
+                endpoints,
+                new FakeTokens("t1"),
+                exchange,
+                new TransportEnvironment(
+                        time::nanoTime,
+                        time,
+                        () -> 0.5,
+                        worker::add,
+                        task -> {
+                            throw new OutOfMemoryError("unable to create native thread");
+                        },
+                        Exceptions::of));
+
+        var stage = put("a", "v");
+        settle();
+
+        assertThat(stage).isCompleted();
+    }
+
+    /** Lets one request answer several callers. */
+    private void answerTogether(int callers) throws InterruptedException {
+        prime();
+        exchange.hold();
+        put("first", "v");
+        for (int i = 0; i < callers; i++) {
+            putAsAnother("k" + i);
+        }
+        settle();
+        exchange.release();
+        settle();
+    }
+
+    /** Submits a put on a separate thread. */
+    private void putAsAnother(String key) throws InterruptedException {
+        var caller = new Thread(() -> put(key, "v"));
+        caller.start();
+        caller.join();
+    }
+
+    private int sizeOfLastRequest() {
+        return store.requests().get(store.requests().size() - 1).operations().size();
+    }
+
+    @Test
+    void operations_on_one_key_keep_their_order_even_if_requests_overtake_each_other() {
+        prime();
+        exchange.hold();
+        var stages = IntStream.range(0, 4).mapToObj(i -> increment("a")).toList();
+        settle();
+        var others = IntStream.range(0, 4).mapToObj(i -> put("b" + i, "v")).toList();
+        settle();
+        assertThat(exchange.held()).isGreaterThan(1);
+
+        exchange.release();
+        settle();
+
+        assertThat(others).allSatisfy(stage -> assertThat(stage).isCompleted());
+        assertThat(stages).extracting(DispatcherTest::value).containsExactly(1L, 2L, 3L, 4L);
+    }
+
+    @Test
+    void a_write_after_a_read_of_its_key_is_sent_in_a_later_request() {
+        prime();
+        exchange.hold();
+        var before = put("a", "old");
+        var read = get("a");
+        var after = put("a", "new");
+        exchange.release();
+        settle();
+
+        assertThat(before).isCompleted();
+        assertThat(text(read)).isEqualTo("old");
+        assertThat(after).isCompleted();
+        assertThat(text(get("a"))).isEqualTo("new");
+    }
+
+    @Test
+    void delete_range_runs_after_all_earlier_operations_and_before_all_later_ones() {
+        prime();
+        exchange.hold();
+        put("a", "1");
+        put("b", "1");
+        var cleared =
+                submit(Pending.of(new DataOperation.DeleteRange(Namespace.DEFAULT, KeyRange.ALL, false), ids.next()));
+        var after = put("a", "2");
+        var read = get("b");
+        exchange.release();
+        settle();
+
+        assertThat(((DataOutcome.RangeDeleted) cleared.join().outcome()).count())
+                .isEqualTo(2);
+        assertThat(after).isCompleted();
+        assertThat(found(read)).isEmpty();
+        assertThat(text(get("a"))).isEqualTo("2");
+    }
+
+    @Test
+    void a_write_whose_answer_is_lost_is_applied_only_once() {
+        exchange.planLostAnswer(H2);
+        prime();
+        exchange.planLostAnswer(H1);
+        exchange.planLostAnswer(H2);
+
+        var stage = increment("a");
+        pass(Duration.ofMillis(200));
+
+        assertThat(value(stage)).isEqualTo(1);
+        assertThat(stage.join().replayed()).isTrue();
+        assertThat(store.writes()).isEqualTo(1);
+    }
+
+    @Test
+    void an_unreachable_endpoint_is_replaced_by_the_next_one_at_once() {
+        prime();
+        exchange.asked().clear();
+        exchange.plan(H1, REFUSED_CONNECTION);
+
+        var stage = put("a", "v");
+        settle();
+        put("b", "v");
+
+        assertThat(stage).isCompleted();
+        assertThat(exchange.asked()).containsExactly(H1, H2, H2);
+    }
+
+    /** For example a list while DNS is down, which a standing connection does not need. */
+    @Test
+    void a_failed_http_request_does_not_pause_an_endpoint_with_a_connection_for_batches() {
+        prime();
+        exchange.asked().clear();
+        exchange.connect(H1);
+        var failed = dispatcher.current();
+
+        dispatcher.answered(failed, REFUSED_CONNECTION, 1);
+        put("a", "v");
+
+        assertThat(exchange.asked()).containsExactly(H1);
+        assertThat(dispatcher.usable(failed)).map(Endpoint::uri).contains(H2);
+    }
+
+    @Test
+    void an_operation_is_retried_until_the_cluster_has_a_leader() {
+        prime();
+        for (int i = 0; i < 6; i++) {
+            exchange.plan(H1, NO_LEADER);
+            exchange.plan(H2, NO_LEADER);
+        }
+
+        var stage = put("a", "v");
+        pass(Duration.ofSeconds(4));
+
+        assertThat(stage).isCompleted();
+        assertThat(exchange.asked()).hasSizeLessThan(15);
+    }
+
+    @Test
+    void a_rate_limited_client_tries_another_endpoint_and_then_waits_as_long_as_requested() {
+        prime();
+        exchange.asked().clear();
+        var limited = new Answer.NotServed(
+                "too-many-requests: go on in 3 s", false, Duration.ofSeconds(3).toNanos());
+        exchange.plan(H1, limited);
+        exchange.plan(H2, limited);
+
+        var stage = put("a", "v");
+        pass(Duration.ofMillis(2_990));
+        assertThat(exchange.asked()).containsExactly(H1, H2);
+        assertThat(stage).isNotDone();
+        pass(Duration.ofMillis(1_100));
+
+        assertThat(stage).isCompleted();
+        assertThat(exchange.asked()).hasSize(3);
+    }
+
+    @Test
+    void a_requested_wait_that_exceeds_the_deadline_ends_at_the_deadline() {
+        prime();
+        var limited = new Answer.NotServed(
+                "too-many-requests: go on in 60 s", false, Duration.ofMinutes(1).toNanos());
+        exchange.plan(H1, limited);
+        exchange.plan(H2, limited);
+
+        var stage = put("a", "v");
+        pass(Duration.ofSeconds(5));
+
+        assertThat(failure(stage))
+                .isInstanceOf(UnavailableException.class)
+                .hasMessageContaining("too-many-requests: go on in 60 s");
+    }
+
+    @Test
+    void the_failure_at_the_deadline_names_each_endpoint_and_why_it_did_not_serve() {
+        for (int i = 0; i < 100; i++) {
+            exchange.plan(H1, REFUSED_CONNECTION);
+            exchange.plan(H2, NO_LEADER);
+        }
+        var stage = put("a", "v");
+
+        pass(Duration.ofMillis(4_999));
+        assertThat(stage).isNotDone();
+        pass(Duration.ofMillis(1));
+
+        assertThat(failure(stage))
+                .isInstanceOf(UnavailableException.class)
+                .hasMessageContainingAll(
+                        "put of 'a' was not carried out: the timeout of 5000 ms has expired",
+                        "https://h1:9443: no connection: refused",
+                        "https://h2:9443: cluster-not-ready: no leader");
+        assertThat(store.writes()).isZero();
+    }
+
+    @Test
+    void an_operation_with_less_time_left_fails_before_one_that_was_submitted_earlier() {
+        prime();
+        exchange.planSilence(H1);
+        var whole = put("a", "v");
+        settle();
+        var hurried = submit(putOf("a", "w").within(Duration.ofMillis(700)));
+        var sooner = submit(putOf("b", "w").within(Duration.ofMillis(300)));
+        for (int i = 0; i < 100; i++) {
+            exchange.plan(H1, REFUSED_CONNECTION);
+            exchange.plan(H2, NO_LEADER);
+        }
+
+        pass(Duration.ofMillis(299));
+        assertThat(sooner).isNotDone();
+        pass(Duration.ofMillis(1));
+        assertThat(failure(sooner)).isInstanceOf(UnavailableException.class);
+        pass(Duration.ofMillis(399));
+        assertThat(hurried).isNotDone();
+        pass(Duration.ofMillis(1));
+        assertThat(failure(hurried)).isInstanceOf(UnavailableException.class);
+        pass(Duration.ofMillis(4_299));
+        assertThat(whole).isNotDone();
+        pass(Duration.ofMillis(1));
+        assertThat(failure(whole)).isInstanceOf(IndeterminateException.class);
+        assertThat(store.writes()).isZero();
+    }
+
+    @Test
+    void no_operation_has_more_time_than_the_configured_timeout() {
+        exchange.planSilence(H1);
+        exchange.planSilence(H2);
+        var stage = submit(putOf("a", "v").within(Duration.ofDays(1)));
+
+        pass(Duration.ofSeconds(5));
+
+        assertThat(stage).isCompletedExceptionally();
+    }
+
+    @Test
+    void a_write_without_an_answer_is_indeterminate_and_a_read_is_unavailable() {
+        prime();
+        exchange.planSilence(H1);
+        var write = put("a", "v");
+        exchange.planSilence(H1);
+        var read = get("b");
+        settle();
+
+        pass(Duration.ofSeconds(5));
+
+        assertThat(failure(write))
+                .isInstanceOf(IndeterminateException.class)
+                .hasMessageContainingAll("put of 'a' may have been carried out or not", "h1:9443: no answer yet");
+        assertThat(failure(read)).isInstanceOf(UnavailableException.class);
+    }
+
+    @Test
+    void a_refusal_is_final_unless_an_earlier_attempt_may_have_been_carried_out() {
+        prime();
+        exchange.plan(H1, new Answer.Refused("forbidden", "it needs the group concord-writer", false));
+        assertThat(failure(put("a", "v")))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        refused -> assertThat(refused.code()).isEqualTo("forbidden"));
+
+        exchange.planLostAnswer(H1);
+        exchange.plan(H2, new Answer.Refused("forbidden", "it needs the group concord-writer", false));
+        var stage = put("a", "v");
+        settle();
+        assertThat(failure(stage)).isInstanceOf(IndeterminateException.class);
+    }
+
+    @Test
+    void a_refusal_by_the_store_keeps_its_error_code() {
+        prime();
+        var missing = new EntryName(new Namespace("users"), new Key("alice"));
+        var stage = submit(Pending.of(
+                new DataOperation.Put(missing, value("v"), Precondition.none(), Expiry.never(), false), ids.next()));
+        settle();
+
+        assertThat(failure(stage))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        refused -> assertThat(refused.code()).isEqualTo("namespace-not-found"))
+                .hasMessageContaining("put of 'users: alice' was refused");
+    }
+
+    /** If it were sent, the server would close the connection without an answer, as if the endpoint were down. */
+    @Test
+    void a_write_that_is_too_large_for_every_server_is_refused_at_once() {
+        prime();
+
+        var stage = put("a", "x".repeat(16 << 20));
+
+        assertThat(failure(stage))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        refused -> assertThat(refused.code()).isEqualTo("too-large"))
+                .hasMessageContainingAll("put of 'a' was refused", "16777216");
+    }
+
+    @Test
+    void a_message_shows_only_the_beginning_of_a_long_key() {
+        prime();
+
+        assertThat(failure(put("eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJhbGljZSJ9", "x".repeat(16 << 20))))
+                .hasMessageContaining("put of 'eyJhbGciOi\u2026 (41 characters)'");
+    }
+
+    @Test
+    void the_reason_for_a_refusal_shows_only_the_beginning_of_a_long_key() {
+        prime();
+        var key = "eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJhbGljZSJ9";
+        var failed = BatchOutcome.Failed.of(ErrorCode.FORBIDDEN, "no rule lets 'alice' write '" + key + "'");
+        exchange.plan(H1, new Answer.Replied(new BatchResponse(0, List.of(Reply.first(failed)))));
+
+        var refused = put(key, "v");
+        settle();
+
+        assertThat(failure(refused))
+                .hasMessageContaining("no rule lets 'alice' write 'eyJhbGciOi\u2026 (41 characters)'")
+                .hasMessageNotContaining(key);
+    }
+
+    @Test
+    void a_rejected_token_is_renewed_once() {
+        dispatcher = dispatcher(settings(10_000), new FakeTokens("old", "new", "newer"));
+        prime();
+        exchange.tokens().clear();
+        exchange.plan(H1, unauthorized("it has expired"));
+        var served = put("a", "v");
+        settle();
+        assertThat(served).isCompleted();
+        assertThat(exchange.tokens()).containsExactly(Optional.of("old"), Optional.of("new"));
+
+        exchange.plan(H2, unauthorized("it has expired"));
+        exchange.plan(H1, unauthorized("its issuer is not known"));
+        exchange.plan(H2, unauthorized("its issuer is not known"));
+        var refused = put("a", "v");
+        settle();
+        assertThat(failure(refused))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        failure -> assertThat(failure.code()).isEqualTo("unauthorized"))
+                .hasMessageContaining("its issuer is not known");
+    }
+
+    /** The clock of that node may be wrong. */
+    @Test
+    void a_token_that_one_node_rejects_is_sent_to_another() {
+        prime();
+        exchange.plan(H1, unauthorized("it is not valid yet"));
+
+        var served = put("a", "v");
+        settle();
+
+        assertThat(served).isCompleted();
+        assertThat(exchange.asked()).endsWith(H1, H2);
+    }
+
+    /** The others may have an election or be starting. */
+    @Test
+    void a_token_that_one_node_rejects_is_sent_again_until_another_serves() {
+        prime();
+        exchange.asked().clear();
+        for (int i = 0; i < 20; i++) {
+            exchange.plan(H1, unauthorized("it is not valid yet"));
+        }
+        for (int i = 0; i < 3; i++) {
+            exchange.plan(H2, NO_LEADER);
+        }
+
+        var served = put("a", "v");
+        pass(Duration.ofSeconds(4));
+
+        assertThat(served).isCompleted();
+        assertThat(exchange.asked()).hasSizeLessThan(15);
+    }
+
+    @Test
+    void a_request_that_every_proxy_refuses_fails_at_once() {
+        prime();
+        var redirected = new Answer.Refused("invalid-request", "it redirects to https://kv.example/", true);
+        exchange.plan(H1, redirected);
+        exchange.plan(H2, redirected);
+
+        var refused = put("a", "v");
+        settle();
+
+        assertThat(failure(refused))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("it redirects to https://kv.example/");
+    }
+
+    private static Answer unauthorized(String detail) {
+        return new Answer.Refused("unauthorized", detail, true);
+    }
+
+    @Test
+    void an_operation_that_exceeds_the_limit_fails_at_once_and_names_the_setting() {
+        dispatcher = dispatcher(settings(2), new FakeTokens("t1"));
+        exchange.hold();
+        var first = put("a", "v");
+        var second = put("b", "v");
+
+        var third = put("c", "v");
+
+        assertThat(failure(third))
+                .isInstanceOf(UnavailableException.class)
+                .hasMessageContainingAll("put of 'c' was not sent", "2 operations", "concord.client.operations-max");
+        exchange.release();
+        settle();
+        assertThat(first).isCompleted();
+        assertThat(second).isCompleted();
+        assertThat(put("c", "v")).isCompleted();
+    }
+
+    @Test
+    void a_batch_that_is_too_large_is_sent_in_halves() {
+        prime();
+        exchange.hold();
+        var first = put("a", "v");
+        var rest = IntStream.range(0, 8).mapToObj(i -> put("k" + i, "v")).toList();
+        exchange.plan(H1, new Answer.Refused("too-large", "batch has 8 operations; the limit is 5", false));
+        settle();
+        exchange.release();
+        settle();
+
+        assertThat(first).isCompleted();
+        assertThat(rest).allSatisfy(stage -> assertThat(stage).isCompleted());
+        assertThat(store.requests())
+                .extracting(request -> request.operations().size())
+                .containsExactlyInAnyOrder(1, 1, 4, 4);
+    }
+
+    @Test
+    void a_retry_carries_the_time_stamp_of_the_first_attempt() {
+        prime();
+        time.pass(Duration.ofMillis(700));
+        exchange.planLostAnswer(H1);
+        var stage = increment("a");
+        time.pass(Duration.ofMillis(300));
+        settle();
+
+        assertThat(stage).isCompleted();
+        var writes = store.requests().stream()
+                .flatMap(request -> request.operations().stream())
+                .filter(BatchOperation.Write.class::isInstance)
+                .map(BatchOperation.Write.class::cast)
+                .toList();
+        assertThat(writes).hasSize(2).allMatch(write -> write.firstMillis() == FakeStore.TIME_MILLIS + 1_200);
+        assertThat(writes)
+                .extracting(BatchOperation.Write::requestId)
+                .hasSize(2)
+                .containsOnly(writes.get(0).requestId());
+    }
+
+    @Test
+    void a_forgotten_first_attempt_is_sent_again_and_a_forgotten_retry_is_indeterminate() {
+        prime();
+        increment("a");
+        // Longer than the store remembers requests, so the client's time stamp is too old.
+        store.tick(Duration.ofHours(2).toMillis());
+        store.tick(1);
+
+        var first = increment("a");
+        settle();
+        assertThat(value(first)).isEqualTo(2);
+
+        exchange.planLostAnswer(H1);
+        exchange.hold();
+        var retried = increment("a");
+        settle();
+        store.tick(Duration.ofHours(2).toMillis());
+        store.tick(1);
+        exchange.release();
+        settle();
+        assertThat(failure(retried)).isInstanceOf(IndeterminateException.class).hasMessageContaining("forgotten");
+        assertThat(store.writes()).isEqualTo(3);
+    }
+
+    @Test
+    void closing_fails_all_open_operations_and_refuses_new_ones() {
+        prime();
+        exchange.hold();
+        var write = put("a", "v");
+        var read = get("a");
+
+        dispatcher.close();
+
+        assertThat(failure(write)).isInstanceOf(IndeterminateException.class).hasMessageContaining("closed");
+        assertThat(failure(read)).isInstanceOf(UnavailableException.class);
+        assertThat(failure(put("a", "v")))
+                .isInstanceOf(UnavailableException.class)
+                .hasMessageContaining("the connection is closed");
+    }
+
+    @Test
+    void requests_go_to_the_leaders_endpoint_once_it_is_known() {
+        prime();
+        exchange.planStatus(H1, "n1", "n2");
+        exchange.planStatus(H2, "n2", "n2");
+        var search = new LeaderSearch(endpoints.all(), dispatcher, new FakeTokens("t1"), exchange, environment);
+
+        search.onOperation();
+        settle();
+        exchange.asked().clear();
+        put("a", "v");
+
+        assertThat(exchange.asked()).containsExactly(H2);
+    }
+
+    private Dispatcher dispatcher(TransportSettings settings, TokenSource tokens) {
+        endpoints = new Endpoints(List.of(H1, H2), settings.requestsInFlightMax(), 0, time.nanoTime());
+        return new Dispatcher(settings, endpoints, tokens, exchange, environment);
+    }
+
+    private static TransportSettings settings(int operationsMax) {
+        return settings(operationsMax, 4);
+    }
+
+    private static TransportSettings settings(int operationsMax, int requestsInFlightMax) {
+        return new TransportSettings(
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(1),
+                requestsInFlightMax,
+                operationsMax,
+                1 << 26,
+                500,
+                1 << 20);
+    }
+
+    /** Lets the dispatcher ask for the cluster's time first, so that the test does not see that request. */
+    private void prime() {
+        get("nothing");
+        pass(Duration.ofMillis(500));
+    }
+
+    private CompletableFuture<Reply> put(String key, String text) {
+        return submit(putOf(key, text));
+    }
+
+    private Pending putOf(String key, String text) {
+        return Pending.of(
+                new DataOperation.Put(at(key), value(text), Precondition.none(), Expiry.never(), false), ids.next());
+    }
+
+    private CompletableFuture<Reply> increment(String key) {
+        return submit(Pending.of(new DataOperation.Increment(at(key), 1, 0, Expiry.never()), ids.next()));
+    }
+
+    private CompletableFuture<Reply> get(String key) {
+        return submit(Pending.of(new BatchOperation.Get(at(key), false)));
+    }
+
+    private CompletableFuture<Reply> submit(Pending pending) {
+        dispatcher.submit(pending);
+        return pending.stage();
+    }
+
+    /** Runs the tasks of the worker. */
+    private void settle() {
+        while (!worker.isEmpty()) {
+            worker.remove().run();
+        }
+    }
+
+    private void pass(Duration duration) {
+        settle();
+        for (long passed = 0; passed < duration.toMillis(); passed++) {
+            time.pass(Duration.ofMillis(1));
+            settle();
+        }
+    }
+
+    private static EntryName at(String key) {
+        return new EntryName(Namespace.DEFAULT, new Key(key));
+    }
+
+    private static Value value(String text) {
+        return Value.of(text.getBytes(StandardCharsets.UTF_8), "text/plain");
+    }
+
+    private static long value(CompletableFuture<Reply> stage) {
+        return ((DataOutcome.Incremented) stage.join().outcome()).value();
+    }
+
+    private static Optional<io.concord.core.model.Entry> found(CompletableFuture<Reply> stage) {
+        return ((DataOutcome.Found) stage.join().outcome()).entry();
+    }
+
+    private static String text(CompletableFuture<Reply> stage) {
+        return new String(found(stage).orElseThrow().value().toByteArray(), StandardCharsets.UTF_8);
+    }
+
+    private static Throwable failure(CompletableFuture<Reply> stage) {
+        assertThat(stage).isCompletedExceptionally();
+        return Objects.requireNonNull(catchThrowable(stage::join).getCause());
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The connection to a cluster: batches over HTTP/1.1, endpoints and their failures, tokens and retries. It knows the operations
- * and their outcomes, but no caches.
- */
-@NullMarked
-package io.concord.jcache.transport;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package io.concord.raft.replica;
+
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Entries that this member has appended as leader and whose outcome is not known yet. */
+final class Proposals {
+    private record Pending(long term, Consumer<ProposalOutcome> whenDecided) {}
+
+    private final TreeMap<Long, Pending> byIndex = new TreeMap<>();
+
+    void add(long index, long term, Consumer<ProposalOutcome> whenDecided) {
+        byIndex.put(index, new Pending(term, whenDecided));
+    }
+
+    /** Reports the outcome of the proposal at an index. Called after the entry there has been committed and applied. */
+    void applied(long index, long term, @Nullable Object answer) {
+        var pending = byIndex.remove(index);
+        if (pending != null) {
+            pending.whenDecided()
+                    .accept(
+                            pending.term() == term
+                                    ? new ProposalOutcome.Applied(index, answer)
+                                    : new ProposalOutcome.NotTaken());
+        }
+    }
+
+    /** Reports all proposals of earlier terms as lost, because this member no longer leads in those terms. */
+    void loseAllBefore(long term) {
+        // Terms never decrease along the log, so the oldest proposals come first.
+        while (!byIndex.isEmpty() && byIndex.firstEntry().getValue().term() < term) {
+            byIndex.pollFirstEntry().getValue().whenDecided().accept(new ProposalOutcome.Lost());
+        }
+    }
+}

@@ -1,0 +1,326 @@
+package io.concord.raft.replica;
+
+import io.concord.raft.consensus.Consensus;
+import io.concord.raft.consensus.Entry;
+import io.concord.raft.consensus.Envelope;
+import io.concord.raft.consensus.MembershipCodec;
+import io.concord.raft.consensus.Message;
+import io.concord.raft.consensus.Proposed;
+import io.concord.raft.consensus.Settings;
+import io.concord.raft.consensus.SnapshotMark;
+import io.concord.raft.storage.DurableStorage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member of the cluster. Its thread passes in everything that has arrived and then calls {@link #settle}, which sends, syncs,
+ * applies and answers for all of it at once, with a single sync.
+ *
+ * <p>If any method throws an exception, the member must stop. It then never acknowledges what it had not acknowledged before.
+ */
+public final class Replica {
+    private static final int APPLY_BYTES = 4 << 20;
+
+    /**
+     * Interval at which the commit index is synced. A loss of power may make this member forget the commits of the last interval.
+     */
+    private static final long COMMITTED_SYNC_MILLIS = 1_000;
+
+    private final Consensus consensus;
+    private final DurableStorage storage;
+    private final StateMachine machine;
+    private final Host host;
+    private final Settings settings;
+    private final Proposals proposals = new Proposals();
+    private final PendingReads reads;
+    private final Snapshots snapshots;
+    private final SnapshotTransfers transfers;
+    private final Digests digests;
+    private long appliedIndex;
+    private long appliedTerm;
+    private long appliedTimeMillis;
+    private boolean confirmed;
+    private long askedMillis = Long.MIN_VALUE / 2;
+    private long committedSyncMillis = Long.MIN_VALUE / 2;
+    private volatile ReplicaStatus status;
+
+    /**
+     * Restores the newest snapshot. {@link #settle} applies the later entries that are known to be committed.
+     *
+     * @param consensus must use the same storage
+     * @param snapshotLogBytes size of the entries that are applied between two snapshots
+     * @param firstReadId different in each run of a member
+     */
+    public Replica(
+            Consensus consensus,
+            DurableStorage storage,
+            StateMachine machine,
+            Host host,
+            Settings settings,
+            long snapshotLogBytes,
+            long firstReadId) {
+        this.consensus = consensus;
+        this.storage = storage;
+        this.machine = machine;
+        this.host = host;
+        this.settings = settings;
+        this.reads = new PendingReads(firstReadId);
+        this.snapshots = new Snapshots(
+                storage, machine, host, settings.electionMillis(), snapshotLogBytes, consensus::sharedIndex);
+        this.transfers = new SnapshotTransfers(storage, consensus, host, settings.electionMillis());
+        this.digests = new Digests(host);
+        storage.formatLevel(formatLevel());
+        if (storage.snapshot() != null) {
+            restore();
+        }
+        this.status = statusNow();
+    }
+
+    public void receive(Envelope envelope, long now) {
+        consensus.receive(envelope, now);
+        for (var piece : consensus.outbox().takeChunks()) {
+            move(piece, now);
+        }
+    }
+
+    public void tick(long now) {
+        consensus.tick(now);
+        transfers.tick(now);
+        if (now - askedMillis >= settings.heartbeatMillis()) {
+            askedMillis = now;
+            reads.askAgain(consensus::read);
+        }
+    }
+
+    /**
+     * Appends a command to the log, if this member leads.
+     *
+     * @param whenDecided called once, on the replica's thread; possibly never if the member stops
+     */
+    public void propose(byte[] command, long now, Consumer<ProposalOutcome> whenDecided) {
+        var index = consensus.propose(command, now);
+        if (index < 0) {
+            whenDecided.accept(new ProposalOutcome.NotTaken());
+        } else {
+            proposals.add(index, consensus.term(), whenDecided);
+        }
+    }
+
+    /**
+     * Completes the future with the index that this member must have applied to serve a linearizable read. The caller limits the
+     * wait.
+     */
+    public void readIndex(CompletableFuture<Long> index) {
+        reads.add(index, consensus::read);
+    }
+
+    /**
+     * Makes a learner a voter, or accepts the new disk of a voter. {@code whenDecided} is called as in {@link #propose}, but
+     * never if the change is refused.
+     */
+    public Proposed promote(String id, long now, Consumer<ProposalOutcome> whenDecided) {
+        return changing(consensus.promote(id, now), whenDecided);
+    }
+
+    /** Removes the vote of a member. {@code whenDecided} is called as in {@link #promote}. */
+    public Proposed remove(String id, long now, Consumer<ProposalOutcome> whenDecided) {
+        return changing(consensus.remove(id, now), whenDecided);
+    }
+
+    /**
+     * Raises the cluster to the newest format level that all members read. {@code whenDecided} is called as in {@link #promote}.
+     */
+    public Proposed raiseFormatLevel(long now, Consumer<ProposalOutcome> whenDecided) {
+        return changing(consensus.raiseFormatLevel(now), whenDecided);
+    }
+
+    /**
+     * Sets the highest format level that another member reads. Must be called before the first message of that member is passed
+     * in.
+     */
+    public void announced(String id, int formatLevel) {
+        consensus.announced(id, formatLevel);
+    }
+
+    /** Begins to hand over leadership and returns the successor; empty if this member does not lead or no voter can take over. */
+    public Optional<String> handOver(long now) {
+        return consensus.handOver(now);
+    }
+
+    /** Appends a checkpoint, at which the members compare their states. Does nothing if this member does not lead. */
+    public void checkpoint(long now) {
+        consensus.checkpoint(now);
+    }
+
+    /** See {@link Consensus#campaign}. */
+    public void campaign(long now) {
+        consensus.campaign(now);
+    }
+
+    /** See {@link Consensus#reportCommits}. */
+    public void reportCommits() {
+        consensus.reportCommits();
+    }
+
+    /** Requests a snapshot. The future completes with its index once the snapshot is on disk. */
+    public void snapshot(CompletableFuture<Long> done) {
+        snapshots.request(done);
+    }
+
+    /** Sets the members that the transport can reach. */
+    public void connected(Set<String> ids, long now) {
+        consensus.connected(ids, now);
+    }
+
+    /** Sends, syncs, applies and answers everything since the last call. */
+    public void settle(long now) {
+        consensus.flush();
+        consensus.outbox().takeEarly().forEach(host::send);
+        storage.sync();
+        consensus.synced();
+        adoptCluster();
+        consensus.flush();
+        consensus.outbox().takeEarly().forEach(host::send);
+        consensus.outbox().takeLate().forEach(host::send);
+        storage.formatLevel(formatLevel());
+        rememberCommitted(now);
+        apply();
+        confirmed |= consensus.leader() != null && appliedTerm == consensus.term();
+        loseProposals();
+        consensus.outbox().takeReads().forEach(read -> reads.ready(read.id(), read.index()));
+        consensus.outbox().takeSnapshotsWanted().forEach(to -> transfers.send(to, now));
+        if (snapshots.isDue(now)) {
+            var membership = consensus.membershipAt(appliedIndex);
+            snapshots.begin(
+                    new SnapshotMark(appliedIndex, appliedTerm, appliedTimeMillis, MembershipCodec.encode(membership)),
+                    membership.formatLevel(),
+                    now);
+        }
+        consensus.outbox().takeNotices().forEach(host::notice);
+        status = statusNow();
+    }
+
+    /** Returns the status after the last {@link #settle}; for any thread. */
+    public ReplicaStatus status() {
+        return status;
+    }
+
+    private Proposed changing(Proposed proposed, Consumer<ProposalOutcome> whenDecided) {
+        if (proposed.index() > 0) {
+            proposals.add(proposed.index(), consensus.term(), whenDecided);
+        } else if (proposed.refusal() == null) {
+            whenDecided.accept(new ProposalOutcome.Applied(proposed.index(), null));
+        }
+        return proposed;
+    }
+
+    private void move(Envelope piece, long now) {
+        if (piece.message() instanceof Message.SnapshotProgress progress) {
+            transfers.onProgress(piece, progress, now);
+        } else if (piece.message() instanceof Message.SnapshotChunk chunk && transfers.onChunk(piece, chunk, now)) {
+            restore();
+            var mark = storage.snapshot();
+            if (mark != null) {
+                consensus.installed(mark);
+                host.snapshotInstalled(mark.index(), piece.from());
+            }
+        }
+    }
+
+    private void restore() {
+        try (var source = storage.openSnapshot();
+                var content = source.content()) {
+            machine.restore(content);
+            appliedIndex = source.mark().index();
+            appliedTerm = source.mark().term();
+            appliedTimeMillis = source.mark().timeMillis();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the snapshot cannot be read", e);
+        }
+    }
+
+    private void adoptCluster() {
+        var cluster = consensus.cluster();
+        if (cluster != null && storage.identity().clusterId() == null) {
+            storage.adoptCluster(cluster);
+        }
+    }
+
+    private void rememberCommitted(long now) {
+        storage.committed(consensus.commitIndex());
+        if (now - committedSyncMillis >= COMMITTED_SYNC_MILLIS) {
+            committedSyncMillis = now;
+            storage.syncCommitted();
+        }
+    }
+
+    private void apply() {
+        while (appliedIndex < consensus.commitIndex()) {
+            for (var entry : storage.entries(appliedIndex + 1, consensus.commitIndex(), APPLY_BYTES)) {
+                var answer = apply(entry);
+                appliedIndex = entry.index();
+                appliedTerm = entry.term();
+                appliedTimeMillis = entry.timeMillis();
+                snapshots.applied(entry.bytes());
+                proposals.applied(entry.index(), entry.term(), answer);
+            }
+        }
+    }
+
+    private @Nullable Object apply(Entry entry) {
+        if (entry.kind() == Entry.Kind.COMMAND) {
+            return machine.apply(entry.index(), entry.timeMillis(), entry.data());
+        }
+        machine.pass(entry.timeMillis());
+        if (entry.kind() == Entry.Kind.CHECKPOINT) {
+            digests.add(
+                    entry.index(),
+                    machine.freeze(consensus.membershipAt(entry.index()).formatLevel()));
+        }
+        return null;
+    }
+
+    private void loseProposals() {
+        proposals.loseAllBefore(consensus.isLeader() ? consensus.term() : Long.MAX_VALUE);
+    }
+
+    private ReplicaStatus statusNow() {
+        var snapshot = storage.snapshot();
+        return new ReplicaStatus(
+                role(),
+                consensus.leader(),
+                consensus.term(),
+                consensus.isVoter(),
+                consensus.commitIndex(),
+                consensus.leaderCommitIndex(),
+                appliedIndex,
+                storage.lastIndex(),
+                confirmed,
+                snapshot == null ? 0 : snapshot.index(),
+                consensus.membership(),
+                formatLevel(),
+                consensus.matchIndices(),
+                snapshots.hasFailed(),
+                transfers.obstacle());
+    }
+
+    /** Returns the committed format level. Every member reaches it sooner or later. */
+    private int formatLevel() {
+        return consensus.membershipAt(consensus.commitIndex()).formatLevel();
+    }
+
+    private ReplicaStatus.Role role() {
+        if (consensus.isLeader()) {
+            return ReplicaStatus.Role.LEADER;
+        }
+        if (!consensus.isVoter()) {
+            return ReplicaStatus.Role.LEARNER;
+        }
+        return consensus.isCandidate() ? ReplicaStatus.Role.CANDIDATE : ReplicaStatus.Role.FOLLOWER;
+    }
+}

@@ -1,0 +1,52 @@
+package io.concord.spring.boot;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.concord.settings.IllegalSettingsException;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the auto-configuration uses only the adapter and the client's public API. */
+class ArchitectureTest {
+    private static final JavaClasses AUTO_CONFIGURATION = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("io.concord.spring.boot");
+
+    @Test
+    void the_auto_configuration_depends_only_on_spring_the_adapter_and_the_clients_public_api() {
+        classes()
+                .that()
+                .resideInAPackage("io.concord.spring.boot")
+                .should()
+                .onlyDependOnClassesThat(resideInAnyPackage(
+                                "java..",
+                                "javax.cache..",
+                                "org.jspecify..",
+                                "org.springframework..",
+                                "io.micrometer..",
+                                "io.concord.client",
+                                "io.concord.client.config",
+                                "io.concord.jcache",
+                                "io.concord.jcache.api",
+                                "io.concord.spring",
+                                "io.concord.spring.boot")
+                        // Applications get this exception from Concord.connect().
+                        .or(type(IllegalSettingsException.class)))
+                .check(AUTO_CONFIGURATION);
+    }
+
+    @Test
+    void a_failed_start_is_explained_without_the_cache_api() {
+        noClasses()
+                .that()
+                .belongToAnyOf(ClientFailureAnalyzer.class)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("javax.cache..", "io.concord.jcache.api"))
+                .check(AUTO_CONFIGURATION);
+    }
+}
