@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class OperationsTest {
     private static final List<String> DOCUMENTS = List.of("docs/operations.md", "docs/troubleshooting.md");
-    private static final Pattern FILE =
-            Pattern.compile("(?<![\\w/.])(?:bin|clients|deploy|liberty-config)/[\\w./-]+");
+    private static final Pattern FILE = Pattern.compile("(?<![\\w/.])(?:bin|clients|deploy|liberty-config)/[\\w./-]+");
     private static final Pattern REQUEST = Pattern.compile("(?:-X (\\w+) )?\\S*?(/(?:v1|health)/[\\w/.-]+)");
     private static final Pattern MADE = Pattern.compile(
             "deploy/compose/(keys.*|\\.env)|liberty-config/\\.liberty/.*|clients/concord-cli/target/concord.jar");

@@ -80,7 +80,7 @@ class DocumentsTest {
     static List<Path> documents() throws IOException {
         try (var files = Files.walk(HOME, 3)) {
             return files.filter(file -> file.toString().endsWith(".md"))
-.filter(file -> !HOME.relativize(file).toString().matches("(.*/)?(target|\\.[a-z]+)/.*"))
+                    .filter(file -> !HOME.relativize(file).toString().matches("(.*/)?(target|\\.[a-z]+)/.*"))
                     .sorted()
                     .toList();
         }

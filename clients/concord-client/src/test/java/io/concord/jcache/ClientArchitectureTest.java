@@ -15,7 +15,12 @@ import org.junit.jupiter.api.Test;
 class ClientArchitectureTest {
     private static final JavaClasses CLIENT = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.concord.jcache", "io.concord.client", "io.concord.transport", "io.concord.settings", "io.concord.spi");
+            .importPackages(
+                    "io.concord.jcache",
+                    "io.concord.client",
+                    "io.concord.transport",
+                    "io.concord.settings",
+                    "io.concord.spi");
 
     @Test
     void the_client_depends_only_on_the_jdk_the_cache_api_and_the_protocol() {
@@ -37,9 +42,9 @@ class ClientArchitectureTest {
                         "io.concord.core.model..",
                         "io.concord.core.operation..",
                         "io.concord.jcache..",
-"io.concord.settings..",
-"io.concord.spi..",
-"io.concord.transport..",
+                        "io.concord.settings..",
+                        "io.concord.spi..",
+                        "io.concord.transport..",
                         "io.concord.client..")
                 .check(CLIENT);
     }
@@ -49,8 +54,7 @@ class ClientArchitectureTest {
     void only_the_provider_uses_the_cache_api() {
         noClasses()
                 .that()
-                .resideInAnyPackage(
-                        "io.concord.client..", "io.concord.transport..", "io.concord.settings..")
+                .resideInAnyPackage("io.concord.client..", "io.concord.transport..", "io.concord.settings..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("javax.cache..")

@@ -71,8 +71,7 @@ class RedeployTest {
             begun(loader, "provider").run();
 
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(threads()).isSubsetOf(before));
-            assertThat(loader.hasLoaded("io.concord.transport.WatchStream"))
-                    .isTrue();
+            assertThat(loader.hasLoaded("io.concord.transport.WatchStream")).isTrue();
             assertThat(loader.hasLoaded("io.concord.transport.Reasons")).isFalse();
         }
     }

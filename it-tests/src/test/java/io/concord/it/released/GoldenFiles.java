@@ -40,7 +40,7 @@ final class GoldenFiles {
                 .toString()
                 .replace("src/test/resources/golden/", "")
                 // The directories of these files in the first release.
-.replaceFirst("^(engine|clients)/", "")
+                .replaceFirst("^(engine|clients)/", "")
                 .replace("concord-raft/", "concord-server-war/")
                 .replace("concord-client/", "concord-jcache-client/");
         try {

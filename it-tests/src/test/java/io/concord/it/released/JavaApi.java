@@ -97,7 +97,8 @@ final class JavaApi {
     }
 
     private static Path directory(Map.Entry<String, String> module) {
-        var directory = Modules.folder(module.getKey()).resolve("target/classes")
+        var directory = Modules.folder(module.getKey())
+                .resolve("target/classes")
                 .resolve(module.getValue().replace('.', '/'));
         if (Files.notExists(directory)) {
             throw new IllegalStateException(directory + " does not exist; build the module first, with -am");

@@ -45,7 +45,8 @@ final class Instance implements AutoCloseable {
     static Instance start(Host host, String... arguments) throws IOException {
         var command = new ArrayList<>(List.of(
                 "-jar",
-                HOME.resolve("integrations/concord-spring-sample/target/concord-spring-sample.jar").toString()));
+                HOME.resolve("integrations/concord-spring-sample/target/concord-spring-sample.jar")
+                        .toString()));
         command.addAll(List.of(arguments));
         return start(host, command);
     }
