@@ -7,6 +7,9 @@ import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import jakarta.json.Json;
+import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonCollectors;
 import org.junit.jupiter.api.Test;
 
 /** Allowed dependencies between the packages of the server. */
@@ -115,6 +118,19 @@ class ServerArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.eclipse.microprofile.jwt..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void only_the_json_factory_looks_up_a_json_provider() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("JsonFactory")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(Json.class, JsonCollectors.class)
+                .orShould()
+                .callMethod(JsonProvider.class, "provider")
                 .check(CLASSES);
     }
 

@@ -1,7 +1,8 @@
 package io.concord.server.json;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.format.Utf8;
-import jakarta.json.Json;
 import jakarta.json.JsonConfig;
 import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonValue;
@@ -15,14 +16,14 @@ import java.util.Optional;
 public final class JsonText {
     /** Refuses objects that have a name twice, but ignores what comes after the value. */
     private static final JsonReaderFactory UNIQUE =
-            Json.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+            JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
 
     private JsonText() {}
 
     /** Returns the value; empty if the text is not JSON (RFC 8259), is nested too deeply, or has too long a number. */
     static Optional<JsonValue> parse(String text) {
         // Not with a JsonReader, which ignores what comes after the value.
-        try (var parser = Json.createParser(new StringReader(text))) {
+        try (var parser = JSON.createParser(new StringReader(text))) {
             parser.next();
             var value = parser.getValue();
             return parser.hasNext() ? Optional.empty() : Optional.of(value);
@@ -34,7 +35,7 @@ public final class JsonText {
 
     /** Returns the place from which on the text is not JSON; empty if the parser does not know it. */
     public static Optional<JsonLocation> error(String text) {
-        try (var parser = Json.createParser(new StringReader(text))) {
+        try (var parser = JSON.createParser(new StringReader(text))) {
             while (parser.hasNext()) {
                 parser.next();
             }

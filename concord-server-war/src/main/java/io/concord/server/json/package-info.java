@@ -1,4 +1,7 @@
-/** Parses JSON from clients, in bodies, values and tokens, so that all parts of the server accept the same text. */
+/**
+ * The server's JSON provider, and the parsing of JSON from clients. All parts of the server accept the same text, in bodies, values
+ * and tokens.
+ */
 @NullMarked
 package io.concord.server.json;
 

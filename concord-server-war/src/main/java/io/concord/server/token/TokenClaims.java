@@ -1,5 +1,7 @@
 package io.concord.server.token;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Grant;
 import io.concord.core.access.KeyPattern;
 import io.concord.core.access.NamespacePattern;
@@ -11,7 +13,6 @@ import io.concord.core.token.IssuedToken;
 import io.concord.core.token.TokenBearer;
 import io.concord.core.token.TokenId;
 import io.concord.server.json.JsonText;
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonNumber;
@@ -38,7 +39,7 @@ record TokenClaims(String audience, TokenId id, TokenBearer bearer, long issuedS
     private static final Pattern SECONDS = Pattern.compile("0|[1-9][0-9]{0,11}");
 
     byte[] toBytes() {
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add("iss", IssuedToken.ISSUER)
                 .add("aud", audience)
                 .add("sub", bearer.name())
@@ -46,7 +47,7 @@ record TokenClaims(String audience, TokenId id, TokenBearer bearer, long issuedS
                 .add("iat", issuedSeconds)
                 .add("nbf", issuedSeconds)
                 .add("exp", expiresSeconds)
-                .add("groups", Json.createArrayBuilder(bearer.groups()))
+                .add("groups", JSON.createArrayBuilder(bearer.groups()))
                 .add("grants", written(bearer.grants()))
                 .build()
                 .toString()
@@ -88,9 +89,9 @@ record TokenClaims(String audience, TokenId id, TokenBearer bearer, long issuedS
 
     /** Writes each grant as an array: namespace pattern, key pattern, and its verbs. */
     private static JsonArrayBuilder written(List<Grant> grants) {
-        var array = Json.createArrayBuilder();
+        var array = JSON.createArrayBuilder();
         for (var grant : grants) {
-            var entry = Json.createArrayBuilder()
+            var entry = JSON.createArrayBuilder()
                     .add(grant.namespace().text())
                     .add(grant.key().text());
             grant.verbs().forEach(verb -> entry.add(verb.text()));

@@ -1,5 +1,7 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Basis;
 import io.concord.core.access.Decision;
 import io.concord.core.access.Identity;
@@ -12,7 +14,6 @@ import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.server.http.json.JsonMembers;
 import io.concord.server.service.RequestFailure;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
@@ -111,11 +112,11 @@ final class ExplainJson {
     }
 
     static JsonObject described(Decision decision) {
-        var grants = Json.createArrayBuilder();
+        var grants = JSON.createArrayBuilder();
         decision.grants().forEach(basis -> grants.add(described(basis)));
-        var unusable = Json.createArrayBuilder();
+        var unusable = JSON.createArrayBuilder();
         decision.unusable().forEach(grant -> unusable.add(described(grant)));
-        var object = Json.createObjectBuilder()
+        var object = JSON.createObjectBuilder()
                 .add("allowed", decision.allowed())
                 .add("rulesRevision", decision.rulesRevision())
                 .add("decidedBy", decision.byRoles() ? "roles" : "rules")
@@ -126,7 +127,7 @@ final class ExplainJson {
     }
 
     private static JsonObjectBuilder described(Basis basis) {
-        var claims = Json.createObjectBuilder();
+        var claims = JSON.createObjectBuilder();
         basis.claims().forEach(claims::add);
         return source(basis.source())
                 .add("grant", GrantJson.described(basis.grant()))
@@ -146,7 +147,7 @@ final class ExplainJson {
     }
 
     private static JsonObjectBuilder source(Basis.Source source) {
-        var object = Json.createObjectBuilder();
+        var object = JSON.createObjectBuilder();
         if (source instanceof Basis.OfRule of) {
             return object.add("source", "rule")
                     .add("rule", of.rule().rule().name())

@@ -1,11 +1,12 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Grant;
 import io.concord.core.access.KeyPattern;
 import io.concord.core.access.NamespacePattern;
 import io.concord.core.access.Verb;
 import io.concord.server.http.json.JsonMembers;
-import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -38,15 +39,15 @@ final class GrantJson {
     }
 
     static JsonArrayBuilder described(List<Grant> grants) {
-        var array = Json.createArrayBuilder();
+        var array = JSON.createArrayBuilder();
         grants.forEach(grant -> array.add(described(grant)));
         return array;
     }
 
     static JsonObjectBuilder described(Grant grant) {
-        var verbs = Json.createArrayBuilder();
+        var verbs = JSON.createArrayBuilder();
         grant.verbs().forEach(verb -> verbs.add(verb.text()));
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add(NAMESPACE, grant.namespace().text())
                 .add(KEY, grant.key().text())
                 .add(VERBS, verbs);

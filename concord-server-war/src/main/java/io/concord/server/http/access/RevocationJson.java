@@ -1,10 +1,11 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.TokenSelector;
 import io.concord.core.state.Revocation;
 import io.concord.server.http.json.JsonMembers;
 import io.concord.server.service.RequestFailure;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.DateTimeException;
@@ -57,7 +58,7 @@ final class RevocationJson {
 
     static JsonObjectBuilder described(Revocation revocation) {
         var tokens = revocation.tokens();
-        var object = Json.createObjectBuilder().add("id", revocation.id()).add(ISSUER, tokens.issuer());
+        var object = JSON.createObjectBuilder().add("id", revocation.id()).add(ISSUER, tokens.issuer());
         if (tokens.selectsById()) {
             return object.add(TOKEN_ID, tokens.tokenId());
         }

@@ -1,5 +1,7 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.protocol.Routes;
@@ -12,7 +14,6 @@ import io.concord.server.service.RevocationService;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -51,7 +52,7 @@ public class RevocationResource extends StoreResource {
                 .revoke(write, wanted.tokens(), wanted.until(), wanted.includingOwn())
                 .thenApply(reply ->
                         responses.answered(reply, write, ABOUT, (AdministrationOutcome.TokensRevoked revoked) -> {
-                            var object = Json.createObjectBuilder().add("id", revoked.revocationId());
+                            var object = JSON.createObjectBuilder().add("id", revoked.revocationId());
                             return EntryResponses.json(object, revoked.revision())
                                     .status(Response.Status.CREATED);
                         }));
@@ -60,7 +61,7 @@ public class RevocationResource extends StoreResource {
     @GET
     public CompletionStage<Response> list() {
         return administratorsView().thenApply(view -> {
-            var array = Json.createArrayBuilder();
+            var array = JSON.createArrayBuilder();
             view.revocations().forEach(revocation -> array.add(described(revocation)));
             return EntryResponses.listed(view, "revocations", array);
         });

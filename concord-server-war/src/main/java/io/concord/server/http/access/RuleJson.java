@@ -1,11 +1,12 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Grantee;
 import io.concord.core.access.Rule;
 import io.concord.core.access.StoredRule;
 import io.concord.server.http.json.JsonMembers;
 import io.concord.server.service.RequestFailure;
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -76,8 +77,8 @@ final class RuleJson {
     /** Returns the rule in the form that {@link #read} accepts, with its name and revision. */
     static JsonObjectBuilder described(StoredRule stored) {
         var rule = stored.rule();
-        var groups = Json.createArrayBuilder();
-        var subjects = Json.createArrayBuilder();
+        var groups = JSON.createArrayBuilder();
+        var subjects = JSON.createArrayBuilder();
         var anybody = false;
         for (var grantee : rule.grantees()) {
             if (grantee instanceof Grantee.Group group) {
@@ -86,12 +87,12 @@ final class RuleJson {
                 subjects.add(one.subject());
             } else if (grantee instanceof Grantee.Subject one) {
                 subjects.add(
-                        Json.createObjectBuilder().add(ISSUER, one.issuer()).add(SUBJECT, one.subject()));
+                        JSON.createObjectBuilder().add(ISSUER, one.issuer()).add(SUBJECT, one.subject()));
             } else {
                 anybody = true;
             }
         }
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add(NAME, rule.name())
                 .add(REVISION, stored.revision())
                 .add(GROUPS, groups)

@@ -1,5 +1,7 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Rule;
 import io.concord.core.access.StoredRule;
 import io.concord.core.command.Administration;
@@ -17,7 +19,6 @@ import io.concord.server.http.json.JsonBody;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -45,9 +46,9 @@ public class RuleResource extends StoreResource {
     @GET
     public CompletionStage<Response> list() {
         return administratorsView().thenApply(view -> {
-            var array = Json.createArrayBuilder();
+            var array = JSON.createArrayBuilder();
             view.rules().forEach(stored -> array.add(RuleJson.described(stored)));
-            var body = Json.createObjectBuilder()
+            var body = JSON.createObjectBuilder()
                     .add("rulesRevision", view.rules().revision())
                     .add("rules", array);
             return EntryResponses.json(body, view.revision()).build();
@@ -89,7 +90,7 @@ public class RuleResource extends StoreResource {
         var put = new Administration.PutRule(
                 rule, precondition.equals(Precondition.none()) ? unchanged(read) : precondition);
         return carryOut(write, put, subject(name), (AdministrationOutcome.RulePut done) -> {
-            var object = Json.createObjectBuilder().add("name", name).add("revision", done.rulesRevision());
+            var object = JSON.createObjectBuilder().add("name", name).add("revision", done.rulesRevision());
             return EntryResponses.json(object, done.revision())
                     .status(done.created() ? Response.Status.CREATED : Response.Status.OK)
                     .header(HttpHeaders.ETAG, EntityTags.of(done.rulesRevision()));

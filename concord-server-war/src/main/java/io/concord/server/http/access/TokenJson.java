@@ -1,5 +1,7 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.model.Author;
 import io.concord.core.protocol.Durations;
@@ -9,7 +11,6 @@ import io.concord.core.token.SigningKey;
 import io.concord.core.token.TokenBearer;
 import io.concord.server.http.json.JsonMembers;
 import io.concord.server.service.RequestFailure;
-import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -52,10 +53,10 @@ final class TokenJson {
 
     /** Returns the only response that contains the token itself. */
     static JsonObjectBuilder minted(TokenBearer bearer, AdministrationOutcome.TokenRecorded recorded, String token) {
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add("id", recorded.id().text())
                 .add(NAME, bearer.name())
-                .add(GROUPS, Json.createArrayBuilder(bearer.groups()))
+                .add(GROUPS, JSON.createArrayBuilder(bearer.groups()))
                 .add(GRANTS, GrantJson.described(bearer.grants()))
                 .add("key", recorded.key().text())
                 .add("created", time(recorded.createdMillis()))
@@ -66,10 +67,10 @@ final class TokenJson {
     static JsonObjectBuilder described(KeyspaceView view, IssuedToken token) {
         boolean revoked = view.isRevoked(token.author(), Optional.of(token.token()))
                 || view.signingKey(token.key()).isEmpty();
-        var object = Json.createObjectBuilder()
+        var object = JSON.createObjectBuilder()
                 .add("id", token.id().text())
                 .add(NAME, token.bearer().name())
-                .add(GROUPS, Json.createArrayBuilder(token.bearer().groups()))
+                .add(GROUPS, JSON.createArrayBuilder(token.bearer().groups()))
                 .add(GRANTS, GrantJson.described(token.bearer().grants()))
                 .add("key", token.key().text())
                 .add("created", time(token.createdMillis()))
@@ -85,13 +86,13 @@ final class TokenJson {
     }
 
     static JsonArrayBuilder described(List<SigningKey> keys) {
-        var array = Json.createArrayBuilder();
+        var array = JSON.createArrayBuilder();
         keys.forEach(key -> array.add(described(key)));
         return array;
     }
 
     private static JsonObjectBuilder described(SigningKey key) {
-        var object = Json.createObjectBuilder()
+        var object = JSON.createObjectBuilder()
                 .add("id", key.id().text())
                 .add("algorithm", "ES256")
                 .add("publicKey", key.publicKey())
@@ -105,7 +106,7 @@ final class TokenJson {
     }
 
     private static JsonObjectBuilder author(Author author) {
-        return Json.createObjectBuilder().add("issuer", author.issuer()).add("subject", author.subject());
+        return JSON.createObjectBuilder().add("issuer", author.issuer()).add("subject", author.subject());
     }
 
     private static String time(long millis) {

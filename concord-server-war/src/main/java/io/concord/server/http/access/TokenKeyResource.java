@@ -1,5 +1,7 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.protocol.Routes;
@@ -11,7 +13,6 @@ import io.concord.server.service.StoreService;
 import io.concord.server.service.TokenService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -40,7 +41,7 @@ public class TokenKeyResource extends StoreResource {
         return tokens.rotate(write)
                 .thenApply(reply ->
                         responses.answered(reply, write, ABOUT, (AdministrationOutcome.SigningKeyAdded added) -> {
-                            var body = Json.createObjectBuilder()
+                            var body = JSON.createObjectBuilder()
                                     .add("id", added.id().text());
                             return EntryResponses.json(body, added.revision()).status(Response.Status.CREATED);
                         }));

@@ -1,5 +1,7 @@
 package io.concord.server.http.access;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.command.AdministrationRefusal;
 import io.concord.core.protocol.Headers;
@@ -15,7 +17,6 @@ import io.concord.server.service.StoreService;
 import io.concord.server.service.TokenService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -73,8 +74,8 @@ public class TokenResource extends StoreResource {
     }
 
     private static Response page(KeyspaceView view, Optional<TokenId> after, int limit) {
-        var array = Json.createArrayBuilder();
-        var body = Json.createObjectBuilder().add("revision", view.revision());
+        var array = JSON.createArrayBuilder();
+        var body = JSON.createObjectBuilder().add("revision", view.revision());
         int left = limit;
         TokenId last = null;
         for (var token : after.map(view::tokensAfter).orElseGet(view::tokens)) {

@@ -1,5 +1,7 @@
 package io.concord.server.http.cluster;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
@@ -10,7 +12,6 @@ import io.concord.server.service.DiagnosisService;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -77,7 +78,7 @@ public class ClusterResource extends StoreResource {
     @Path("snapshot")
     public CompletionStage<Response> snapshot() {
         return cluster.snapshot(caller(), deadline())
-                .thenApply(index -> json(Json.createObjectBuilder().add("index", index)));
+                .thenApply(index -> json(JSON.createObjectBuilder().add("index", index)));
     }
 
     @POST
@@ -93,7 +94,7 @@ public class ClusterResource extends StoreResource {
     public CompletionStage<Response> handOver() {
         query(Set.of());
         return cluster.handOver(caller()).thenApply(successor -> {
-            var object = Json.createObjectBuilder();
+            var object = JSON.createObjectBuilder();
             successor.ifPresent(id -> object.add("successor", id));
             return json(object);
         });

@@ -1,9 +1,10 @@
 package io.concord.server.http.cluster;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.server.service.NodeDiagnosis;
 import io.concord.server.service.ProbedPeer;
 import io.concord.server.service.RecentTimes;
-import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.Locale;
@@ -14,11 +15,11 @@ final class DiagnosisJson {
     private DiagnosisJson() {}
 
     static JsonObjectBuilder described(NodeDiagnosis found) {
-        var certificates = Json.createArrayBuilder();
+        var certificates = JSON.createArrayBuilder();
         found.certificates().forEach(certificate -> certificates.add(described(certificate)));
-        var peers = Json.createArrayBuilder();
+        var peers = JSON.createArrayBuilder();
         found.peers().forEach(peer -> peers.add(described(peer)));
-        var object = Json.createObjectBuilder()
+        var object = JSON.createObjectBuilder()
                 .add("node", found.node())
                 .add("java", found.java())
                 .add("receivedAt", found.receivedAt().toEpochMilli())
@@ -37,7 +38,7 @@ final class DiagnosisJson {
     }
 
     private static JsonObjectBuilder described(NodeDiagnosis.Disk disk) {
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add("freeBytes", disk.freeBytes())
                 .add("totalBytes", disk.totalBytes())
                 .add("dataBytes", disk.dataBytes())
@@ -45,7 +46,7 @@ final class DiagnosisJson {
     }
 
     private static JsonObjectBuilder described(RecentTimes.Spread syncs) {
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add("count", syncs.count())
                 .add("overMillis", syncs.over().toMillis())
                 .add("p50Millis", millis(syncs.median()))
@@ -54,13 +55,13 @@ final class DiagnosisJson {
     }
 
     private static JsonObjectBuilder described(NodeDiagnosis.Certificate certificate) {
-        var object = Json.createObjectBuilder().add("port", certificate.port());
+        var object = JSON.createObjectBuilder().add("port", certificate.port());
         certificate.end().ifPresent(end -> object.add("endsAt", end.toString()));
         return object;
     }
 
     private static JsonObjectBuilder described(ProbedPeer peer) {
-        var object = Json.createObjectBuilder().add("id", peer.id()).add("address", peer.address());
+        var object = JSON.createObjectBuilder().add("id", peer.id()).add("address", peer.address());
         peer.port()
                 .ifPresent(port ->
                         object.add("port", port.name().toLowerCase(Locale.ROOT).replace('_', '-')));

@@ -1,5 +1,7 @@
 package io.concord.server.http.cluster;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.backup.BackupTotals;
 import io.concord.core.backup.ContentDigest;
 import io.concord.core.command.Administration;
@@ -7,7 +9,6 @@ import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.format.FormatException;
 import io.concord.server.http.json.JsonMembers;
 import io.concord.server.service.RequestFailure;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Set;
@@ -60,7 +61,7 @@ final class RestoreJson {
     }
 
     static JsonObjectBuilder restored(AdministrationOutcome.Restored restored) {
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add(REVISION, restored.revision())
                 .add(ENTRIES, restored.entries())
                 .add(NAMESPACES, restored.totals().namespaces())

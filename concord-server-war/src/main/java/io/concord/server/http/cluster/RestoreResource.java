@@ -1,5 +1,7 @@
 package io.concord.server.http.cluster;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.RecordFormat;
 import io.concord.core.command.Administration;
@@ -18,7 +20,6 @@ import io.concord.server.service.StoreService;
 import io.concord.server.service.WriteContext;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -54,11 +55,11 @@ public class RestoreResource extends StoreResource {
     @GET
     public CompletionStage<Response> progress() {
         return administratorsView().thenApply(view -> {
-            var body = Json.createObjectBuilder().add("revision", view.revision());
+            var body = JSON.createObjectBuilder().add("revision", view.revision());
             view.restore()
                     .ifPresent(progress -> body.add(
                             "restore",
-                            Json.createObjectBuilder()
+                            JSON.createObjectBuilder()
                                     .add("id", progress.id())
                                     .add("sequence", progress.sequence())
                                     .add("entries", progress.entries())
@@ -144,7 +145,7 @@ public class RestoreResource extends StoreResource {
     }
 
     private static Response.ResponseBuilder underWay(AdministrationOutcome.RestoreUnderWay underWay) {
-        var body = Json.createObjectBuilder().add("id", underWay.restoreId()).add("sequence", underWay.sequence());
+        var body = JSON.createObjectBuilder().add("id", underWay.restoreId()).add("sequence", underWay.sequence());
         return EntryResponses.json(body, underWay.revision());
     }
 }

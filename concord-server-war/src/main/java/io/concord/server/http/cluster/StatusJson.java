@@ -1,8 +1,9 @@
 package io.concord.server.http.cluster;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.MemberStatus;
-import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 
@@ -13,7 +14,7 @@ final class StatusJson {
     /** @param counted whether to tell how many entries this node has, and their size */
     static JsonObjectBuilder described(ClusterStatus cluster, boolean counted) {
         var local = cluster.local();
-        var object = Json.createObjectBuilder()
+        var object = JSON.createObjectBuilder()
                 .add("node", cluster.node())
                 .add("cluster", cluster.cluster())
                 .add("status", summary(cluster))
@@ -37,13 +38,13 @@ final class StatusJson {
     }
 
     static JsonArrayBuilder members(ClusterStatus cluster) {
-        var array = Json.createArrayBuilder();
+        var array = JSON.createArrayBuilder();
         cluster.members().forEach(member -> array.add(described(member)));
         return array;
     }
 
     private static JsonObjectBuilder described(MemberStatus member) {
-        var object = Json.createObjectBuilder()
+        var object = JSON.createObjectBuilder()
                 .add("id", member.id())
                 .add("address", member.address())
                 .add("voter", member.voter())

@@ -1,9 +1,10 @@
 package io.concord.server.http.entries;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.Entry;
 import io.concord.core.model.Namespace;
 import io.concord.server.service.StoreService;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
@@ -34,7 +35,7 @@ public final class EntryJson {
     }
 
     private JsonObjectBuilder named(Entry entry) {
-        var object = Json.createObjectBuilder();
+        var object = JSON.createObjectBuilder();
         namespace.ifPresent(known -> object.add("namespace", known.name()));
         return object.add("key", entry.key().text());
     }
@@ -47,7 +48,7 @@ public final class EntryJson {
                 .add("lastModified", Instant.ofEpochMilli(entry.writtenMillis()).toString());
         addExpiry(object, entry);
         if (!entry.tags().isEmpty()) {
-            object.add("tags", Json.createArrayBuilder(entry.tags().texts()));
+            object.add("tags", JSON.createArrayBuilder(entry.tags().texts()));
         }
         return object.build();
     }

@@ -1,5 +1,7 @@
 package io.concord.server.http.entries;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Namespace;
@@ -14,7 +16,6 @@ import io.concord.server.http.problems.Problem;
 import io.concord.server.http.problems.RefusalProblems;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.WriteContext;
-import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonStructure;
@@ -122,7 +123,7 @@ public final class EntryResponses {
 
     /** Returns the response to the deletion of any number of entries. */
     static ResponseBuilder deleted(long revision, long count) {
-        var body = Json.createObjectBuilder().add("revision", revision).add("deleted", count);
+        var body = JSON.createObjectBuilder().add("revision", revision).add("deleted", count);
         return json(body, revision).header(Headers.DELETED, count);
     }
 
@@ -158,7 +159,7 @@ public final class EntryResponses {
 
     /** Returns the response with a list from this view. */
     public static Response listed(KeyspaceView view, String name, JsonArrayBuilder list) {
-        var body = Json.createObjectBuilder().add("revision", view.revision()).add(name, list);
+        var body = JSON.createObjectBuilder().add("revision", view.revision()).add(name, list);
         return json(body, view.revision()).build();
     }
 

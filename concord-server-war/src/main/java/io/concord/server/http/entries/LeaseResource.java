@@ -1,5 +1,7 @@
 package io.concord.server.http.entries;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.operation.DataOperation;
@@ -16,7 +18,6 @@ import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -72,7 +73,7 @@ public class LeaseResource extends StoreResource {
                         Permission.everything(Verb.READ),
                         view -> !usable(caller, view).isEmpty())
                 .thenApply(view -> {
-                    var array = Json.createArrayBuilder();
+                    var array = JSON.createArrayBuilder();
                     usable(caller, view).forEach(lease -> array.add(described(lease)));
                     return EntryResponses.listed(view, "leases", array);
                 });
@@ -114,8 +115,8 @@ public class LeaseResource extends StoreResource {
         var permissions =
                 names.stream().map(name -> Permission.of(Verb.READ, name)).toList();
         store.access().require(caller, view.rules(), permissions);
-        var entries = Json.createArrayBuilder();
-        names.forEach(name -> entries.add(Json.createObjectBuilder()
+        var entries = JSON.createArrayBuilder();
+        names.forEach(name -> entries.add(JSON.createObjectBuilder()
                 .add("namespace", name.namespace().name())
                 .add("key", name.key().text())));
         return EntryResponses.json(described(lease).add("entries", entries), view.revision())
@@ -145,14 +146,14 @@ public class LeaseResource extends StoreResource {
     }
 
     private static Response.ResponseBuilder alive(DataOutcome.LeaseAlive alive) {
-        var body = Json.createObjectBuilder()
+        var body = JSON.createObjectBuilder()
                 .add("id", alive.leaseId())
                 .add("ttl", Duration.ofMillis(alive.ttlMillis()).toString());
         return EntryResponses.json(body, alive.revision());
     }
 
     private JsonObjectBuilder described(Lease lease) {
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add("id", lease.id())
                 .add("ttl", Duration.ofMillis(lease.ttlMillis()).toString())
                 .add("expires", store.timeOf(lease.deadlineMillis()).toString())

@@ -1,5 +1,7 @@
 package io.concord.server.http.entries;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.model.Escaped;
@@ -22,7 +24,6 @@ import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.Consumes;
@@ -72,7 +73,7 @@ public class NamespaceResource extends StoreResource {
                 one.map(name -> Permission.whole(Verb.READ, name)).orElseGet(() -> Permission.everything(Verb.READ));
         return requests.view(request, query, permission, view -> isFound(summaries(view, one)))
                 .thenApply(view -> {
-                    var array = Json.createArrayBuilder();
+                    var array = JSON.createArrayBuilder();
                     summaries(view, one).forEach(summary -> array.add(json(summary)));
                     return EntryResponses.listed(view, "namespaces", array);
                 });
@@ -123,7 +124,7 @@ public class NamespaceResource extends StoreResource {
         var settings = JsonBody.readOptional(request, body, BODY_BYTES_MAX).map(read -> settings(namespace, read));
         var create = new DataOperation.CreateNamespace(namespace, settings, mustBeNew());
         return carryOut(write, create, subject(namespace), (DataOutcome.NamespaceReady ready) -> {
-            var object = Json.createObjectBuilder().add(NAMESPACE, namespace.name());
+            var object = JSON.createObjectBuilder().add(NAMESPACE, namespace.name());
             return EntryResponses.json(OutcomeJson.settings(object, ready.settings()), ready.revision())
                     .status(ready.created() ? Response.Status.CREATED : Response.Status.OK);
         });
@@ -155,7 +156,7 @@ public class NamespaceResource extends StoreResource {
         var namespace = namespace(query);
         var destroy = new DataOperation.DestroyNamespace(namespace);
         return carryOut(write, destroy, subject(namespace), (DataOutcome.NamespaceDestroyed destroyed) -> {
-            var object = Json.createObjectBuilder()
+            var object = JSON.createObjectBuilder()
                     .add("revision", destroyed.revision())
                     .add("existed", destroyed.existed())
                     .add("deleted", destroyed.count());
@@ -194,7 +195,7 @@ public class NamespaceResource extends StoreResource {
     }
 
     private static JsonObjectBuilder json(NamespaceSummary summary) {
-        var object = Json.createObjectBuilder()
+        var object = JSON.createObjectBuilder()
                 .add(NAMESPACE, summary.namespace().name())
                 .add(ENTRIES, summary.entries())
                 .add(BYTES, summary.bytes());

@@ -1,5 +1,7 @@
 package io.concord.server.http.entries;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.command.AdministrationRefusal;
 import io.concord.core.model.Entry;
@@ -12,7 +14,6 @@ import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Transaction;
 import io.concord.server.http.problems.RefusalProblems;
 import io.concord.server.service.StoreService;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
@@ -93,7 +94,7 @@ final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Administrati
 
     @Override
     public JsonObject listed(DataOutcome.Listed listed) {
-        var array = Json.createArrayBuilder();
+        var array = JSON.createArrayBuilder();
         listed.entries().forEach(entry -> array.add(entries.whole(entry)));
         return head("listed", listed)
                 .add("entries", array)
@@ -112,7 +113,7 @@ final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Administrati
     }
 
     private static JsonObject executed(DataOutcome.Executed executed, IntFunction<OutcomeJson> steps) {
-        var array = Json.createArrayBuilder();
+        var array = JSON.createArrayBuilder();
         for (int step = 0; step < executed.outcomes().size(); step++) {
             array.add(executed.outcomes().get(step).accept(steps.apply(step)));
         }
@@ -246,7 +247,7 @@ final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Administrati
     }
 
     private static JsonObjectBuilder head(String type, Outcome outcome) {
-        return Json.createObjectBuilder().add("type", type).add("revision", outcome.revision());
+        return JSON.createObjectBuilder().add("type", type).add("revision", outcome.revision());
     }
 
     private JsonObject refused(Refusal refused) {

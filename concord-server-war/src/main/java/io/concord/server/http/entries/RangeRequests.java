@@ -1,5 +1,7 @@
 package io.concord.server.http.entries;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.model.Entry;
@@ -18,7 +20,6 @@ import io.concord.server.http.requests.StreamThreads;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.UnavailableException;
-import jakarta.json.Json;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -110,8 +111,8 @@ final class RangeRequests {
         var all = entriesAt(view, range, revision);
         var rest = range.cursor().map(cursor -> all.after(cursor.last())).orElse(all);
         var json = json(range);
-        var entries = Json.createArrayBuilder();
-        var body = Json.createObjectBuilder().add("revision", revision).add("count", all.count());
+        var entries = JSON.createArrayBuilder();
+        var body = JSON.createObjectBuilder().add("revision", revision).add("count", all.count());
         long bytes = 0;
         int size = 0;
         var each = rest.iterator();

@@ -1,5 +1,7 @@
 package io.concord.server.http.entries;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.RequestId;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
@@ -10,7 +12,6 @@ import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -52,7 +53,7 @@ public class RequestResource extends StoreResource {
                             "you have no known write with this id: it has not been carried out so far, or so long ago"
                                     + " that its outcome is no longer stored. Retry it with the same id; if there were many"
                                     + " writes since, read the entry first"));
-                    var body = Json.createObjectBuilder().add("id", id).add("outcome", json.of(outcome));
+                    var body = JSON.createObjectBuilder().add("id", id).add("outcome", json.of(outcome));
                     return EntryResponses.json(body.build()).build();
                 });
     }

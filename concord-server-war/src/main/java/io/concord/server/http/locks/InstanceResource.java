@@ -1,5 +1,7 @@
 package io.concord.server.http.locks;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.format.Utf8;
@@ -14,7 +16,6 @@ import io.concord.server.http.entries.EntryJson;
 import io.concord.server.http.entries.StoreResource;
 import io.concord.server.json.JsonText;
 import io.concord.server.service.StoreService;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
@@ -81,10 +82,10 @@ public abstract class InstanceResource extends StoreResource {
                 .flatMap(JsonText::parseFaithfully)
                 .filter(value -> name.length == 2 && value instanceof JsonObject)
                 .map(value -> {
-                    var instance = Json.createObjectBuilder()
+                    var instance = JSON.createObjectBuilder()
                             .add(SERVICE, CoordinationName.decode(name[0]))
                             .add(ID, CoordinationName.decode(name[1]))
-                            .addAll(Json.createObjectBuilder((JsonObject) value)
+                            .addAll(JSON.createObjectBuilder((JsonObject) value)
                                     .remove(SERVICE)
                                     .remove(ID))
                             .add(HEALTHY, isRenewed(entry));

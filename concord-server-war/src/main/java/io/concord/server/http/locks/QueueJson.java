@@ -1,5 +1,7 @@
 package io.concord.server.http.locks;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.Entry;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.ErrorCode;
@@ -8,7 +10,6 @@ import io.concord.server.http.entries.ValueJson;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.service.locks.LockName;
 import io.concord.server.service.locks.LockQueue;
-import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -19,8 +20,8 @@ record QueueJson(EntryJson entries) {
     /** Returns who holds the lock and who waits for it. */
     JsonObjectBuilder whole(LockQueue queue, long revision) {
         var holders = queue.holders();
-        var holding = Json.createArrayBuilder();
-        var waiting = Json.createArrayBuilder();
+        var holding = JSON.createArrayBuilder();
+        var waiting = JSON.createArrayBuilder();
         for (var entry : queue.entries()) {
             if (holders.contains(entry)) {
                 holding.add(held(queue, entry));
@@ -29,7 +30,7 @@ record QueueJson(EntryJson entries) {
                 waiting.add(place(queue, entry));
             }
         }
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add("revision", revision)
                 .add("holders", holding)
                 .add("waiting", waiting);
@@ -48,11 +49,11 @@ record QueueJson(EntryJson entries) {
     }
 
     private JsonObjectBuilder held(LockQueue queue, Entry entry) {
-        return Json.createObjectBuilder().add("token", entry.revision()).addAll(place(queue, entry));
+        return JSON.createObjectBuilder().add("token", entry.revision()).addAll(place(queue, entry));
     }
 
     private JsonObjectBuilder place(LockQueue queue, Entry entry) {
-        var place = Json.createObjectBuilder()
+        var place = JSON.createObjectBuilder()
                 .add("owner", entry.author().subject())
                 .add("since", Instant.ofEpochMilli(entry.writtenMillis()).toString());
         entries.addExpiry(place, entry);

@@ -1,5 +1,7 @@
 package io.concord.server.http.locks;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Expiry;
@@ -111,7 +113,8 @@ public final class QueueRequests {
             query.refuse(QueryParameters.LEASE, QueryParameters.WAIT);
             query.refuse(ownParameters(name.kind()).toArray(String[]::new));
             long token = token(query);
-            return locks.keep(write, name, token, ttl).thenApply(reply -> new Answer(reply, held(name, token, ttl)));
+            return locks.keep(write, name, token, ttl)
+                    .thenApply(reply -> new Answer(reply, held(name, token, Optional.empty(), ttl)));
         }
         var lease = query.single(QueryParameters.LEASE).map(ExpiryParameters::leaseId);
         var wait = waitOf(query, lease.isPresent() ? LEASED_WAIT_MAX : config.requestTimeoutMax());
@@ -126,19 +129,14 @@ public final class QueueRequests {
                 throw new ProblemFailure(json.heldBy(name, holder));
             });
             long token = claimed.reply().outcome().revision();
-            return new Answer(
-                    claimed.reply(),
-                    lease.map(id -> held(name, token, "\"lease\":" + id)).orElseGet(() -> held(name, token, ttl)));
+            return new Answer(claimed.reply(), held(name, token, lease, ttl));
         });
     }
 
-    private static String held(LockName name, long token, Duration ttl) {
-        return held(name, token, "\"ttl\":\"" + ttl + "\"");
-    }
-
-    /** Writes the JSON itself: to find the provider of a {@code JsonObjectBuilder} takes as long as half of the request. */
-    private static String held(LockName name, long token, String expiry) {
-        return "{\"token\":" + token + ",\"fence\":\"" + name.fence(token) + "\"," + expiry + "}";
+    private static String held(LockName name, long token, Optional<Long> lease, Duration ttl) {
+        var held = JSON.createObjectBuilder().add("token", token).add("fence", name.fence(token));
+        lease.ifPresentOrElse(id -> held.add("lease", id), () -> held.add("ttl", ttl.toString()));
+        return held.build().toString();
     }
 
     CompletionStage<Reply> release(LockName name, Query query, WriteContext write) {

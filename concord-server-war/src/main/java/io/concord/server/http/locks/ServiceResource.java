@@ -1,5 +1,7 @@
 package io.concord.server.http.locks;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.Comparison;
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.EntryName;
@@ -24,7 +26,6 @@ import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.Consumes;
@@ -70,7 +71,7 @@ public class ServiceResource extends InstanceResource {
     }
 
     private static Response listed(KeyspaceView view, List<JsonObject> instances) {
-        return EntryResponses.listed(view, "instances", Json.createArrayBuilder(instances));
+        return EntryResponses.listed(view, "instances", JSON.createArrayBuilder(instances));
     }
 
     /**
@@ -94,10 +95,10 @@ public class ServiceResource extends InstanceResource {
                 List.of(new DataOperation.Touch(at, Precondition.none(), expiry)),
                 List.of(new DataOperation.Put(at, value, Precondition.none(), expiry, false)));
         return carryOut(write, registration, subject(id), (DataOutcome.Executed executed) -> {
-            var registered = Json.createObjectBuilder()
+            var registered = JSON.createObjectBuilder()
                     .add(SERVICE, CoordinationName.decode(service))
                     .add(ID, CoordinationName.decode(id))
-                    .addAll(Json.createObjectBuilder(instance));
+                    .addAll(JSON.createObjectBuilder(instance));
             return EntryResponses.json(registered, executed.revision())
                     .status(isNew(executed) ? Response.Status.CREATED : Response.Status.OK);
         });
@@ -133,7 +134,7 @@ public class ServiceResource extends InstanceResource {
         var metadata =
                 JsonMembers.object(body.getOrDefault(METADATA, JsonValue.EMPTY_JSON_OBJECT), "'" + METADATA + "'");
         JsonMembers.wellFormed(METADATA, metadata.toString());
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add(ADDRESS, address)
                 .add(PORT, port)
                 .add(METADATA, metadata)

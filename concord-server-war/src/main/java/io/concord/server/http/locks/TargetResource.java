@@ -1,5 +1,7 @@
 package io.concord.server.http.locks;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
 import io.concord.core.state.KeyspaceView;
@@ -8,7 +10,6 @@ import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
@@ -57,11 +58,11 @@ public class TargetResource extends InstanceResource {
     }
 
     private static Response groups(KeyspaceView view, List<JsonObject> instances) {
-        var groups = Json.createArrayBuilder();
+        var groups = JSON.createArrayBuilder();
         for (var instance : instances) {
             target(instance)
-                    .ifPresent(target -> groups.add(Json.createObjectBuilder()
-                            .add("targets", Json.createArrayBuilder().add(target))
+                    .ifPresent(target -> groups.add(JSON.createObjectBuilder()
+                            .add("targets", JSON.createArrayBuilder().add(target))
                             .add("labels", labels(instance))));
         }
         return EntryResponses.json(groups.build())
@@ -84,7 +85,7 @@ public class TargetResource extends InstanceResource {
     }
 
     private static JsonObjectBuilder labels(JsonObject instance) {
-        var labels = Json.createObjectBuilder();
+        var labels = JSON.createObjectBuilder();
         for (var member : List.of(SERVICE, ID, ADDRESS, PORT, HEALTHY)) {
             labels.add(LABEL + member, text(instance.getOrDefault(member, JsonValue.NULL)));
         }

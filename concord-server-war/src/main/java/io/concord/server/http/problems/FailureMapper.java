@@ -1,5 +1,7 @@
 package io.concord.server.http.problems;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.server.http.requests.RequestContext;
@@ -7,7 +9,6 @@ import io.concord.server.service.RequestFailure;
 import io.concord.server.service.rate.RateLimitedException;
 import io.concord.server.service.watch.CompactedException;
 import jakarta.annotation.Priority;
-import jakarta.json.Json;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.NotAllowedException;
 import jakarta.ws.rs.WebApplicationException;
@@ -54,7 +55,7 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
         }
         if (failure instanceof CompactedException compacted) {
             return new Problem(compacted.code(), String.valueOf(compacted.getMessage()))
-                    .with("oldestRevision", Json.createValue(compacted.oldestRevision()));
+                    .with("oldestRevision", JSON.createValue(compacted.oldestRevision()));
         }
         if (failure instanceof RequestFailure known) {
             return new Problem(known.code(), String.valueOf(known.getMessage()));

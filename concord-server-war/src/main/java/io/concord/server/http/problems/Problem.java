@@ -1,8 +1,9 @@
 package io.concord.server.http.problems;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.servlet.http.HttpServletResponse;
@@ -37,7 +38,7 @@ public record Problem(ErrorCode code, String detail, JsonObject members, long re
 
     public Problem with(String name, JsonValue value) {
         return new Problem(
-                code, detail, Json.createObjectBuilder(members).add(name, value).build(), retryAfterSeconds);
+                code, detail, JSON.createObjectBuilder(members).add(name, value).build(), retryAfterSeconds);
     }
 
     Problem retryAfter(long seconds) {
@@ -46,14 +47,14 @@ public record Problem(ErrorCode code, String detail, JsonObject members, long re
 
     /** Returns the problem document. */
     public byte[] body() {
-        return Json.createObjectBuilder()
+        return JSON.createObjectBuilder()
                 .add("type", "urn:concord:problem:" + code.code())
                 .add("title", code.title())
                 .add("status", code.status())
                 .add("code", code.code())
                 .add("effect", code.effect().text())
                 .add("detail", detail)
-                .addAll(Json.createObjectBuilder(members))
+                .addAll(JSON.createObjectBuilder(members))
                 .build()
                 .toString()
                 .getBytes(StandardCharsets.UTF_8);

@@ -2,8 +2,7 @@ package io.concord.server.http.watches;
 
 import io.concord.core.model.Value;
 import io.concord.server.http.entries.ValueJson;
-import jakarta.json.Json;
-import jakarta.json.stream.JsonParserFactory;
+import io.concord.server.json.JsonFactory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,7 +10,6 @@ import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Map;
 
 /** How the bytes of a value are represented in JSON, so that readers can restore them. */
 enum ValueEncoding {
@@ -38,7 +36,6 @@ enum ValueEncoding {
     };
 
     private static final int PIECE_CHARS = 1024;
-    private static final JsonParserFactory PARSERS = Json.createParserFactory(Map.of());
 
     abstract void write(Value value, JsonBytes out) throws IOException;
 
@@ -57,7 +54,7 @@ enum ValueEncoding {
     private static boolean isJson(Value value) {
         // Through a reader: from bytes, the parser would guess the encoding and accept some that are not UTF-8.
         var text = new InputStreamReader(new ByteArrayInputStream(value.toByteArray()), StandardCharsets.UTF_8);
-        try (var parser = PARSERS.createParser(text)) {
+        try (var parser = JsonFactory.JSON.createParser(text)) {
             while (parser.hasNext()) {
                 parser.next();
             }

@@ -1,0 +1,26 @@
+package io.concord.server.json;
+
+import jakarta.json.spi.JsonProvider;
+
+/** The server's only JSON-P provider. The methods of {@code jakarta.json.Json} would search the class path for one at each call. */
+public final class JsonFactory {
+    /** Creates builders, parsers and values. Thread-safe. */
+    public static final JsonProvider JSON = find();
+
+    private JsonFactory() {}
+
+    /**
+     * Searches with the server's class loader, whichever thread comes first. Around an embedded server, the thread's own loader may
+     * have the application's provider, which extends another copy of the API.
+     */
+    private static JsonProvider find() {
+        var thread = Thread.currentThread();
+        var before = thread.getContextClassLoader();
+        thread.setContextClassLoader(JsonFactory.class.getClassLoader());
+        try {
+            return JsonProvider.provider();
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+}
