@@ -22,7 +22,6 @@ import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.RaftSettings;
 import io.concord.server.config.ReadBarrier;
-import io.concord.server.config.WarmUpSettings;
 import io.concord.server.raft.node.RaftNode;
 import io.concord.server.service.Deadline;
 import java.io.IOException;
@@ -187,7 +186,6 @@ final class LocalNodes implements AutoCloseable {
                                 256 << 20,
                                 ReadBarrier.READ_INDEX),
                         1000,
-                        WarmUpSettings.OFF,
                         IdentityLimits.NONE,
                         new AuditSettings(directory.resolve("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of())),
                 Clock.systemUTC(),

@@ -6,7 +6,6 @@ import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.batch.Connections;
 import io.concord.server.http.callers.Callers;
-import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.ops.ClusterEvents;
 import io.concord.server.ops.EventMetrics;
 import io.concord.server.ops.NodeGauges;
@@ -20,7 +19,6 @@ import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterService;
 import io.concord.server.service.DiagnosisService;
 import io.concord.server.service.RevocationService;
-import io.concord.server.service.ScratchStore;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.TokenService;
 import io.concord.server.service.locks.LockService;
@@ -50,7 +48,6 @@ public class ConcordServer {
     private final Deque<Runnable> ends = new ArrayDeque<>();
 
     private @Nullable Node node;
-    private @Nullable WarmUp warmUp;
 
     /** Starts the node. If that fails, logs the reason in one message and ends the process. */
     void start(
@@ -80,9 +77,6 @@ public class ConcordServer {
             ends.push(EarlyEnd.of("concord-connection-shutdown", built::endConnections)::close);
             built.start();
             measure(built, gauges);
-            warmUp = new WarmUp(read.warmUp(), service(Callers.class).warmUpToken(), built::hasJoined);
-            ends.push(warmUp::close);
-            warmUp.start();
         } catch (InvalidConfigurationException | NodeStartException | UncheckedIOException e) {
             LOG.log(Level.ERROR, e.getMessage());
             FailedStart.exit(e);
@@ -137,12 +131,6 @@ public class ConcordServer {
     @Singleton
     TokenAlarm tokenAlarm() {
         return started(node)::tokenAlarm;
-    }
-
-    @Produces
-    @Singleton
-    WarmUp warmUp() {
-        return started(warmUp);
     }
 
     @Produces
@@ -233,11 +221,5 @@ public class ConcordServer {
     @Singleton
     Connections connections() {
         return service(Connections.class);
-    }
-
-    @Produces
-    @Singleton
-    ScratchStore scratch() {
-        return service(ScratchStore.class);
     }
 }

@@ -2,7 +2,6 @@ package io.concord.server;
 
 import io.concord.server.audit.AuditLog;
 import io.concord.server.config.NodeConfig;
-import io.concord.server.config.ReadBarrier;
 import io.concord.server.http.batch.Connections;
 import io.concord.server.http.callers.Callers;
 import io.concord.server.raft.node.RaftNode;
@@ -17,7 +16,6 @@ import io.concord.server.service.NodeDiagnosis;
 import io.concord.server.service.RecentTimes;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.RevocationService;
-import io.concord.server.service.ScratchStore;
 import io.concord.server.service.SigningKeyLookup;
 import io.concord.server.service.StoreLimits;
 import io.concord.server.service.StoreService;
@@ -38,7 +36,6 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * One node without its HTTP container: the member, and the services that the resources and servlets use. Open Liberty and the
@@ -169,7 +166,6 @@ public final class Node implements AutoCloseable {
                 rates(host),
                 callers(host),
                 diagnoses(host),
-                scratch(),
                 new BatchService(log, store, new BatchLimits(limits.batchOperationsMax(), limits.batchBytesMax())),
                 new WatchService(log, watches, clock, access),
                 new LockService(store, turns, watches),
@@ -224,18 +220,6 @@ public final class Node implements AutoCloseable {
                 new NodeDiagnosis.Allowances(
                         config.raft().electionTimeout(), config.access().clockSkew()),
                 clock);
-    }
-
-    private ScratchStore scratch() {
-        // The other read barrier would write entries to the log.
-        var mayAskMembers = config.raft().readBarrier() == ReadBarrier.READ_INDEX;
-        return new ScratchStore(deadline -> mayAskMembers && hasJoined()
-                ? log.linearizableView(deadline)
-                : CompletableFuture.completedFuture(null));
-    }
-
-    boolean hasJoined() {
-        return member.cluster().status().confirmed();
     }
 
     private Optional<TokenSecret> secret() {

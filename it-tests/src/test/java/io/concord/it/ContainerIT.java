@@ -164,7 +164,6 @@ class ContainerIT {
                     .until(() ->
                             text(received).contains("/v1/kv") && text(received).contains("/v1/batch"));
             assertThat(text(received)).contains(bytes(CALLER), bytes(BATCH_CALLER));
-            assertThat(text(received)).as("spans of the warm-up").doesNotContain(bytes("c0".repeat(16)));
             assertThat(others).as("metrics and logs stay where they are").isEmpty();
             assertThat(text(received)).doesNotContain("hello").doesNotContain(nodes.key("admin-token"));
         } finally {

@@ -68,14 +68,13 @@ public final class ConfigReader {
         checkServerVariables();
         var discovery = new DiscoveryReader(values).read();
         var members = MemberList.read(values, nodeId, discovery);
-        var https = new HttpsReader(values);
         var node = new NodeConfig(
                 nodeId,
                 id(ConfigKey.CLUSTER_NAME),
                 members,
                 values.bool(ConfigKey.CLUSTER_BOOTSTRAP),
                 tls(nodeId, members, discovery),
-                https.read(),
+                new HttpsReader(values).read(),
                 dataDir(),
                 new AccessReader(values).read(),
                 limits(),
@@ -87,7 +86,6 @@ public final class ConfigReader {
                 Duration.ofMillis(values.number(ConfigKey.REQUEST_SLOW_MILLIS, 0, 600_000)),
                 raft(discovery),
                 values.number(ConfigKey.READY_LAG_ENTRIES_MAX, 1, Integer.MAX_VALUE),
-                https.warmUp(),
                 identityLimits(),
                 audit());
         if (!values.problems().isEmpty()) {

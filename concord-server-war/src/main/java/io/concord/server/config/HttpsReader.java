@@ -43,12 +43,6 @@ final class HttpsReader {
                 clients());
     }
 
-    /** Reads the settings of the warm-up, which uses the port for plain HTTP. */
-    WarmUpSettings warmUp() {
-        var timeMax = Duration.ofMillis(values.number(ConfigKey.WARM_UP_MILLIS_MAX, 0, 600_000));
-        return WarmUpSettings.of(timeMax, values.value(ConfigKey.HTTP_HOST), plainPort);
-    }
-
     /** Reports plain HTTP that other machines can reach, unless it is allowed: it exposes tokens and values on the network. */
     private void checkPlainPort(boolean allowed) {
         var host = values.value(ConfigKey.HTTP_HOST);

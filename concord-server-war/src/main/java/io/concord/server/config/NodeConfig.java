@@ -26,7 +26,6 @@ import java.util.Optional;
  * @param slowRequest requests that take this long or longer are logged; zero for none
  * @param raft how the members find, monitor and elect each other
  * @param readyLagEntriesMax a node that is more entries behind the leader is not ready
- * @param warmUp the requests that this node sends to itself before it is ready
  * @param identityLimits limits for one identity
  * @param audit settings of the audit log
  */
@@ -48,7 +47,6 @@ public record NodeConfig(
         Duration slowRequest,
         RaftSettings raft,
         long readyLagEntriesMax,
-        WarmUpSettings warmUp,
         IdentityLimits identityLimits,
         AuditSettings audit) {
 

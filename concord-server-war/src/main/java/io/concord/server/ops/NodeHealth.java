@@ -1,7 +1,6 @@
 package io.concord.server.ops;
 
 import io.concord.server.config.NodeConfig;
-import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterStatus;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,14 +23,12 @@ public class NodeHealth {
     private final Cluster cluster;
     private final long lagEntriesMax;
     private final Supplier<Optional<String>> tokensAlarm;
-    private final WarmUp warmUp;
 
     @Inject
-    public NodeHealth(Cluster cluster, NodeConfig config, TokenAlarm tokensAlarm, WarmUp warmUp) {
+    public NodeHealth(Cluster cluster, NodeConfig config, TokenAlarm tokensAlarm) {
         this.cluster = cluster;
         this.lagEntriesMax = config.readyLagEntriesMax();
         this.tokensAlarm = tokensAlarm;
-        this.warmUp = warmUp;
     }
 
     /** For the container's proxy only. */
@@ -40,7 +37,6 @@ public class NodeHealth {
         this.cluster = null;
         this.lagEntriesMax = 0;
         this.tokensAlarm = Optional::empty;
-        this.warmUp = null;
     }
 
     @Produces
@@ -117,6 +113,6 @@ public class NodeHealth {
         if (lag.isEmpty()) {
             return "waiting to hear from the leader how far behind this node is";
         }
-        return warmUp.isOver() ? "" : "warming up: this node sends requests to itself";
+        return "";
     }
 }

@@ -1,7 +1,6 @@
 package io.concord.server.ops;
 
 import io.concord.server.http.problems.Problem;
-import io.concord.server.http.requests.RequestContext;
 import io.concord.server.http.requests.RequestMeter;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.Dependent;
@@ -45,7 +44,7 @@ public class RequestMetricsFilter implements ContainerRequestFilter, ContainerRe
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-        if (request.getProperty(STARTED) instanceof Long started && !RequestContext.isWarmUp(http)) {
+        if (request.getProperty(STARTED) instanceof Long started) {
             var elapsed = Duration.ofNanos(System.nanoTime() - started);
             // The raw path, because JAX-RS may turn it into something that is not a URI.
             meter.finished(request.getMethod(), http.getRequestURI(), operation(), result(response), elapsed);

@@ -35,9 +35,6 @@ public record Caller(
     /** Every caller if {@code concord.auth.enabled=false}. */
     public static final Caller ANONYMOUS = new Caller(new Author("", "anonymous"), Set.of(Role.ADMIN));
 
-    /** This node itself, while it warms up. The {@link ScratchStore} serves it, and no audit log, metric or rate limit counts it. */
-    public static final Caller WARM_UP = new Caller(new Author("", "warm-up"), Set.of(Role.WRITER));
-
     /** Creates a caller that has roles, but no claims or grants of its own. */
     public Caller(Author author, Optional<Token> token, Set<Role> roles, Optional<Instant> expiresAt) {
         this(Identity.of(author, roles.stream().map(Role::group).collect(Collectors.toSet())), token, expiresAt);
@@ -66,13 +63,6 @@ public record Caller(
     /** Returns this caller with a token that is valid only while the given key exists. */
     public Caller signedBy(TokenId other) {
         return new Caller(identity, token, Optional.of(other), expiresAt, auditRecord);
-    }
-
-    /** Returns whether this is {@link #WARM_UP}, with any audit record. */
-    // Justification: a token or a certificate can have an equal identity, but never the same object.
-    @SuppressWarnings("ReferenceEquality")
-    public boolean isWarmUp() {
-        return identity == WARM_UP.identity;
     }
 
     public Author author() {

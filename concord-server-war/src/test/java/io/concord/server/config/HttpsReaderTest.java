@@ -9,7 +9,6 @@ import io.concord.server.config.CertificateSubjects.Part;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,22 +179,6 @@ class HttpsReaderTest {
         assertThat(problems()).contains(key + " is '" + value + "'; it must be " + words);
     }
 
-    @ParameterizedTest
-    @CsvSource({"127.0.0.2, 127.0.0.2", "192.0.2.1, 192.0.2.1", "*, 127.0.0.1", "0.0.0.0, 127.0.0.1", "::, 127.0.0.1"})
-    void the_address_of_the_warm_up_is_that_of_plain_http(String host, String address) {
-        properties.put("concord.http.host", host);
-
-        assertThat(new HttpsReader(values()).warmUp().address()).contains(new InetSocketAddress(address, 9080));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"concord.http.port, -1", "concord.health.warm-up-millis-max, 0"})
-    void the_warm_up_needs_plain_http_and_time(String key, String value) {
-        properties.put(key, value);
-
-        assertThat(new HttpsReader(values()).warmUp()).isEqualTo(WarmUpSettings.OFF);
-    }
-
     private List<String> problems = List.of();
 
     private List<String> problems() {
@@ -203,14 +186,10 @@ class HttpsReaderTest {
         return problems;
     }
 
-    private ConfigValues values() {
-        return new ConfigValues(new SmallRyeConfigBuilder()
+    private HttpsSettings read() {
+        var values = new ConfigValues(new SmallRyeConfigBuilder()
                 .withSources(new PropertiesConfigSource(properties, "test", 100))
                 .build());
-    }
-
-    private HttpsSettings read() {
-        var values = values();
         var https = new HttpsReader(values).read();
         problems = values.problems();
         return https;

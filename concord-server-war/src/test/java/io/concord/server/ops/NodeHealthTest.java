@@ -12,10 +12,6 @@ import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.RaftSettings;
 import io.concord.server.config.ReadBarrier;
-import io.concord.server.config.WarmUpSettings;
-import io.concord.server.http.callers.WarmUpToken;
-import io.concord.server.http.warmup.WarmUp;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +32,7 @@ class NodeHealthTest {
 
     private final FakeCluster cluster = new FakeCluster();
     private Optional<String> tokensAlarm = Optional.empty();
-    private final NodeHealth health = new NodeHealth(cluster, config(), () -> tokensAlarm, warmUp(WarmUpSettings.OFF));
+    private final NodeHealth health = new NodeHealth(cluster, config(), () -> tokensAlarm);
 
     @BeforeAll
     static void answerInPlaceOfTheContainer() {
@@ -123,24 +119,6 @@ class NodeHealthTest {
         assertThat(ready()).containsEntry("tokens-alarm", "it does not open the signing key");
     }
 
-    @Test
-    void a_node_is_live_but_not_ready_until_its_warm_up_is_over() {
-        var warmUp = warmUp(new WarmUpSettings(Duration.ofMinutes(1), Optional.of(new InetSocketAddress(0))));
-        var warming = new NodeHealth(cluster, config(), Optional::empty, warmUp);
-
-        assertThat(warming.live().call().getStatus()).isEqualTo(Status.UP);
-        assertThat(warming.ready().call().getStatus()).isEqualTo(Status.DOWN);
-        assertThat(warming.ready().call().getData().orElseThrow())
-                .containsEntry("reason", "warming up: this node sends requests to itself");
-        warmUp.close();
-        assertThat(warming.ready().call().getStatus()).isEqualTo(Status.UP);
-    }
-
-    /** Returns a warm-up that has not started, and so sends nothing. */
-    private static WarmUp warmUp(WarmUpSettings settings) {
-        return new WarmUp(settings, new WarmUpToken(), () -> true);
-    }
-
     private Map<String, Object> ready() {
         return health.ready().call().getData().orElseThrow();
     }
@@ -170,7 +148,6 @@ class NodeHealthTest {
                         1,
                         ReadBarrier.READ_INDEX),
                 LAG_ENTRIES_MAX,
-                WarmUpSettings.OFF,
                 IdentityLimits.NONE,
                 new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()));
     }

@@ -12,7 +12,6 @@ import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.RaftSettings;
 import io.concord.server.config.ReadBarrier;
-import io.concord.server.config.WarmUpSettings;
 import io.concord.server.raft.requests.Quorum;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -181,7 +180,6 @@ public final class TestNodes {
                 config.slowRequest(),
                 raft,
                 config.readyLagEntriesMax(),
-                config.warmUp(),
                 config.identityLimits(),
                 config.audit());
     }
@@ -226,7 +224,6 @@ public final class TestNodes {
                         64 << 20,
                         ReadBarrier.READ_INDEX),
                 1000,
-                WarmUpSettings.OFF,
                 IdentityLimits.NONE,
                 new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()));
     }

@@ -51,9 +51,7 @@ public class Admission {
         TransportRule.check(config.https(), request);
         var caller = callers.of(request, response, auditRecord);
         var identity = RateLimitedIdentity.of(config, caller, request.getRemoteAddr());
-        var account = caller.isWarmUp()
-                ? Account.UNLIMITED
-                : RateLimitedIdentity.admit(limits, identity, request.getContentLengthLong());
+        var account = RateLimitedIdentity.admit(limits, identity, request.getContentLengthLong());
         return new Admitted(caller, identity, account);
     }
 

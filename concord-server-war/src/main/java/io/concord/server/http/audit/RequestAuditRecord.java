@@ -67,11 +67,6 @@ public final class RequestAuditRecord implements AuditRecord {
         caller = known;
     }
 
-    /** Returns whether the request is part of this node's warm-up, which is neither recorded nor counted. */
-    public synchronized boolean isWarmUp() {
-        return caller != null && caller.isWarmUp();
-    }
-
     @Override
     public void decided(Verb verb, boolean granted) {
         AuditEvent begun;
@@ -125,9 +120,6 @@ public final class RequestAuditRecord implements AuditRecord {
      * @param revision revision of the store in the answer, or else the one that this node knows
      */
     public synchronized void finished(int status, @Nullable String code, long revision) {
-        if (isWarmUp()) {
-            return;
-        }
         var kind = kind();
         var recorded = kind != null && audit.records(kind);
         // A request that wrote something is not counted with the refusals, of which some are held back: a caller could

@@ -9,7 +9,6 @@ import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.BatchService;
 import io.concord.server.service.RequestFailure;
-import io.concord.server.service.ScratchStore;
 import io.concord.server.service.StoreService;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -39,10 +38,6 @@ public class BatchEndpoint extends HttpServlet {
     @Inject
     @SuppressWarnings("serial")
     StoreService store;
-
-    @Inject
-    @SuppressWarnings("serial")
-    ScratchStore scratch;
 
     @Inject
     @SuppressWarnings("serial")
@@ -79,9 +74,9 @@ public class BatchEndpoint extends HttpServlet {
         var query = Query.of(request, Set.of(QueryParameters.TIMEOUT));
         var fence = Requests.fence(request);
         var deadline = requests.writeDeadline(request, query);
-        scratch.insteadOf(store, caller).requireAnything(caller, deadline);
+        store.requireAnything(caller, deadline);
         requireType(request);
-        var batch = new BatchBody(scratch.insteadOf(batches, caller));
+        var batch = new BatchBody(batches);
         var bytes = batch.limit().read(request, call.body());
         call.answerLater(batch.answer(caller, call.account(), bytes, deadline, fence), BatchCodec.MEDIA_TYPE);
     }

@@ -36,9 +36,6 @@ final class CallReport {
 
     /** Reports the request when its answer is known. */
     void finished(int status, @Nullable ErrorCode error) {
-        if (auditRecord.isWarmUp()) {
-            return;
-        }
         var code = error == null ? null : error.code();
         auditRecord.finished(status, code, store.localRevision());
         meter.finished(

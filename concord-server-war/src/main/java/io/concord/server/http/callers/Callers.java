@@ -34,7 +34,6 @@ public final class Callers {
     private final SecretProofs proofs;
     private final IdentityProvider provider;
     private final Clock clock;
-    private final WarmUpToken warmUpToken = new WarmUpToken();
     private final CallerCache cache = new CallerCache(TOKENS_MAX);
 
     public Callers(
@@ -52,11 +51,6 @@ public final class Callers {
         this.proofs = proofs;
         this.provider = provider;
         this.clock = clock;
-    }
-
-    /** Returns the token that identifies the requests of this node's warm-up. */
-    public WarmUpToken warmUpToken() {
-        return warmUpToken;
     }
 
     /**
@@ -108,9 +102,6 @@ public final class Callers {
     }
 
     private Caller known(HttpServletRequest request, HttpServletResponse response) {
-        if (warmUpToken.admits(request)) {
-            return Caller.WARM_UP;
-        }
         if (!access.enabled()) {
             CrossSite.refuse(request);
             return Caller.ANONYMOUS;

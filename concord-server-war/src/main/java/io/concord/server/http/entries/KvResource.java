@@ -2,13 +2,10 @@ package io.concord.server.http.entries;
 
 import io.concord.core.protocol.Routes;
 import io.concord.server.config.NodeConfig;
-import io.concord.server.http.requests.RequestContext;
 import io.concord.server.http.requests.StreamThreads;
-import io.concord.server.service.ScratchStore;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Path;
 
 /** The entries of the default namespace: {@code /v1/kv/{key}}, {@code /v1/kv?key=}, {@code /v1/kv?prefix=}. */
@@ -16,12 +13,7 @@ import jakarta.ws.rs.Path;
 @Dependent
 public class KvResource extends EntryResource {
     @Inject
-    public KvResource(
-            StoreService store,
-            ScratchStore scratch,
-            HttpServletRequest admitted,
-            NodeConfig config,
-            StreamThreads streams) {
-        super(scratch.insteadOf(store, RequestContext.caller(admitted)), config, streams);
+    public KvResource(StoreService store, NodeConfig config, StreamThreads streams) {
+        super(store, config, streams);
     }
 }

@@ -32,11 +32,6 @@ public final class RequestContext {
         return (Caller) request.getAttribute(CALLER);
     }
 
-    /** Returns whether the request is part of this node's warm-up; false if its caller is not known. */
-    public static boolean isWarmUp(HttpServletRequest request) {
-        return request.getAttribute(CALLER) instanceof Caller caller && caller.isWarmUp();
-    }
-
     public static void setRateLimited(HttpServletRequest request, Object identity) {
         request.setAttribute(RATE_LIMITED, identity);
     }

@@ -13,16 +13,13 @@ import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.batch.BatchRequest;
-import io.concord.server.TestWrites;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.http.requests.FakeExchange;
-import io.concord.server.service.ScratchStore;
 import io.concord.server.service.rate.RateSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,30 +60,6 @@ class BatchEndpointTest {
                 .allSatisfy(reply -> assertThat(reply.outcome()).isInstanceOf(DataOutcome.Found.class));
         assertThat(exchange.completions()).isOne();
         assertThat(node.finished()).containsExactly("POST " + path + " execute ok");
-    }
-
-    @Test
-    void a_batch_of_the_warm_up_writes_to_the_scratch_store_and_is_neither_counted_nor_limited() {
-        var callers = node.callers();
-        var authorization = callers.warmUpToken().issue();
-        var endpoint = endpoint(RateSettings.NONE);
-        endpoint.calls = node.calls(new RateSettings(1, 0, 1), callers);
-
-        for (var key : List.of("alice", "bob")) {
-            var put = TestWrites.put(key, "hello", key);
-            var write = new BatchOperation.Write(put.origin().requestId(), 0, (DataOperation.Change) put.operation());
-            var exchange = batch(PATH, BatchCodec.encode(new BatchRequest(List.of(write))));
-            serve(endpoint, exchange.with("Authorization", authorization));
-
-            assertThat(exchange.status()).isEqualTo(200);
-            assertThat(BatchCodec.decodeResponse(exchange.body())
-                            .replies()
-                            .get(0)
-                            .outcome())
-                    .isInstanceOf(DataOutcome.Written.class);
-        }
-        assertThat(node.log().localView().revision()).isZero();
-        assertThat(node.finished()).isEmpty();
     }
 
     @Test
@@ -266,7 +239,6 @@ class BatchEndpointTest {
     private BatchEndpoint endpoint(RateSettings rates) {
         var endpoint = new BatchEndpoint();
         endpoint.store = node.store();
-        endpoint.scratch = new ScratchStore(deadline -> CompletableFuture.completedFuture(null));
         endpoint.config = node.config();
         endpoint.batches = node.batches();
         endpoint.calls = node.calls(rates);

@@ -64,12 +64,8 @@ public record EndpointNode(NodeConfig config, MemoryLog log, StoreService store,
     }
 
     public ServletCalls calls(RateSettings rates) {
-        return calls(rates, callers());
-    }
-
-    ServletCalls calls(RateSettings rates, Callers callers) {
         return new ServletCalls(
-                admission(rates, callers),
+                admission(rates),
                 audit,
                 store,
                 (method, path, operation, result, elapsed) ->
@@ -77,8 +73,7 @@ public record EndpointNode(NodeConfig config, MemoryLog log, StoreService store,
     }
 
     ConnectionCalls connectionCalls(RateSettings rates) {
-        return new ConnectionCalls(
-                calls(rates), callers(), admission(rates, callers()), store, batches(), locks(), config);
+        return new ConnectionCalls(calls(rates), callers(), admission(rates), store, batches(), locks(), config);
     }
 
     private LockService locks() {
@@ -92,11 +87,11 @@ public record EndpointNode(NodeConfig config, MemoryLog log, StoreService store,
         return new BatchService(log, store, new BatchLimits(100, BYTES_MAX));
     }
 
-    private Admission admission(RateSettings rates, Callers callers) {
-        return new Admission(config, callers, new RateLimits(rates, limit -> {}, () -> 0));
+    private Admission admission(RateSettings rates) {
+        return new Admission(config, callers(), new RateLimits(rates, limit -> {}, () -> 0));
     }
 
-    Callers callers() {
+    private Callers callers() {
         var secret = config.access().tokensSecret().map(TokenSecret::new);
         return new Callers(
                 config.access(),

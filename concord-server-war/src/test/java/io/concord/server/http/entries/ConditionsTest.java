@@ -8,15 +8,11 @@ import io.concord.server.http.access.RuleResource;
 import io.concord.server.http.batch.EndpointNode;
 import io.concord.server.http.requests.FakeExchange;
 import io.concord.server.http.requests.Query;
-import io.concord.server.http.requests.RequestContext;
 import io.concord.server.http.requests.StreamThreads;
-import io.concord.server.service.Caller;
 import io.concord.server.service.RequestFailure;
-import io.concord.server.service.ScratchStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -42,10 +38,7 @@ class ConditionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"If-Match", "If-Unmodified-Since"})
     void a_read_of_a_resource_without_an_etag_refuses_conditions_that_need_one(String condition) {
-        var admitted = new FakeExchange("GET", "/v1/kv", NONE).request();
-        RequestContext.setCaller(admitted, Caller.ANONYMOUS);
-        var scratch = new ScratchStore(deadline -> CompletableFuture.completedFuture(null));
-        var range = new KvResource(node.store(), scratch, admitted, node.config(), new StreamThreads());
+        var range = new KvResource(node.store(), node.config(), new StreamThreads());
         var namespaces = new NamespaceResource(node.store(), node.config());
         var leases = new LeaseResource(node.store(), node.config());
         var rules = new RuleResource(node.store(), node.config());
