@@ -2,7 +2,7 @@ package io.concord.server.http.batch;
 
 import io.concord.core.protocol.batch.ConnectionAnswer;
 import jakarta.websocket.RemoteEndpoint;
-import java.io.IOException;
+import jakarta.websocket.SendResult;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class AnswerQueue {
     private final RemoteEndpoint.Async remote;
-    private final DirectSends direct;
     private final Runnable broken;
 
     // Guarded by this.
@@ -26,9 +25,8 @@ final class AnswerQueue {
     private record Waiting(ConnectionAnswer answer, Runnable done) {}
 
     /** @param broken runs when the client does not read in time, or the connection has failed */
-    AnswerQueue(RemoteEndpoint.Async remote, DirectSends direct, Runnable broken) {
+    AnswerQueue(RemoteEndpoint.Async remote, Runnable broken) {
         this.remote = remote;
-        this.direct = direct;
         this.broken = broken;
     }
 
@@ -46,7 +44,7 @@ final class AnswerQueue {
             }
         }
         if (isNext) {
-            sendFirst(added);
+            send(added);
         } else {
             done.run();
         }
@@ -67,40 +65,18 @@ final class AnswerQueue {
         dropped.forEach(answer -> answer.done().run());
     }
 
-    /** Only the thread that has added an answer sends directly, so that it does not go on with the answers of others. */
-    private void sendFirst(Waiting first) {
-        var message = nextPart(first);
-        boolean isSent;
-        try {
-            isSent = direct.trySend(message);
-        } catch (IOException | IllegalStateException e) {
-            sent(first, false);
-            return;
-        }
-        if (isSent) {
-            sent(first, true);
-        } else {
-            sendLater(first, message);
-        }
-    }
-
-    private void sendLater(Waiting next, byte[] message) {
-        direct.count(message);
-        remote.sendBinary(ByteBuffer.wrap(message), result -> sent(next, result.isOK()));
-    }
-
-    private static byte[] nextPart(Waiting next) {
+    private void send(Waiting next) {
         var answer = next.answer();
         var body = answer.body();
         var part = body.slice(body.position(), Math.min(body.remaining(), ConnectionAnswer.PART_BYTES_MAX));
         body.position(body.position() + part.remaining());
         var message = new ConnectionAnswer(
                 answer.number(), answer.status(), answer.retryAfterSeconds(), !body.hasRemaining(), part);
-        return message.encode();
+        remote.sendBinary(ByteBuffer.wrap(message.encode()), result -> sent(next, result));
     }
 
-    private void sent(Waiting last, boolean isOk) {
-        if (!isOk) {
+    private void sent(Waiting last, SendResult result) {
+        if (!result.isOK()) {
             broken.run();
             return;
         }
@@ -120,7 +96,7 @@ final class AnswerQueue {
             last.done().run();
         }
         if (next != null) {
-            sendLater(next, nextPart(next));
+            send(next);
         }
     }
 }
