@@ -29,7 +29,7 @@
       <groupId>io.concord</groupId>
       <artifactId>concord-raft</artifactId>
     </dependency>
-    <!-- Holds the locks of 'concord lock' and 'concord elect'. -->
+    <!-- Sends the requests, and holds the locks of 'concord lock' and 'concord elect'. -->
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-client</artifactId>

@@ -17,9 +17,21 @@ import java.util.Map;
 final class AnswerReader {
     private static final int OK = 200;
     private static final int NO_CONTENT = 204;
+    private static final int REDIRECTION = 300;
     private static final String JSON = "application/json";
 
     private AnswerReader() {}
+
+    /**
+     * Returns whether Concord has carried out a request whose answer can have any type. Proxies and other servers also answer
+     * with a page or a text and status 200, for example to log in. An entry can be a text, too, but then it has a revision.
+     */
+    static boolean isSuccess(HttpResponse.ResponseInfo info) {
+        var type = info.headers().firstValue("Content-Type").orElse("");
+        boolean isText = type.startsWith("text/") && !type.startsWith("text/event-stream");
+        return info.statusCode() < REDIRECTION
+                && !(isText && info.headers().firstValue(Headers.REVISION).isEmpty());
+    }
 
     static Answer read(HttpResponse<byte[]> response) {
         return read(response.statusCode(), response.headers(), response.body());
@@ -65,7 +77,10 @@ final class AnswerReader {
     }
 
     private static Answer failed(int status, HttpHeaders headers, byte[] body) {
-        var error = error(status, headers, body);
+        return failed(error(status, headers, body));
+    }
+
+    static Answer failed(ErrorAnswer error) {
         return error.effect() == Effect.REFUSED
                 ? new Answer.Refused(code(error), error.detail(), error.isLocal())
                 : new Answer.NotServed(

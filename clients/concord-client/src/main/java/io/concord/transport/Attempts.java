@@ -1,11 +1,9 @@
 package io.concord.transport;
 
 import io.concord.core.protocol.ErrorCode;
-import io.concord.core.protocol.client.LocalRefusals;
 import io.concord.settings.TransportSettings;
 import java.net.URI;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -15,36 +13,24 @@ import org.jspecify.annotations.Nullable;
  * the lock of the {@link Dispatcher}.
  */
 final class Attempts {
-    private static final long RETRY_NANOS_FIRST = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long REST_NANOS_FIRST = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
-
     private final Endpoints endpoints;
     private final TransportEnvironment environment;
     private final ClusterTime time = new ClusterTime();
-    private final RetryBudget budget;
-    private final Backoff retries;
-    private final Backoff rests;
+    private final Failover failover;
     private int batchOperationsMax;
     private long batchBytesMax;
     private boolean askedForTime;
 
-    Attempts(TransportSettings settings, Endpoints endpoints, TransportEnvironment environment) {
+    Attempts(TransportSettings settings, Endpoints endpoints, Failover failover, TransportEnvironment environment) {
         this.endpoints = endpoints;
         this.environment = environment;
-        this.budget = new RetryBudget(now());
-        this.retries = new Backoff(RETRY_NANOS_FIRST, PAUSE_NANOS_MAX, environment.random());
-        this.rests = new Backoff(REST_NANOS_FIRST, PAUSE_NANOS_MAX, environment.random());
+        this.failover = failover;
         this.batchOperationsMax = settings.batchOperationsMax();
         this.batchBytesMax = settings.batchBytesMax();
     }
 
     long clusterTimeMillis() {
         return time.now(now());
-    }
-
-    RetryBudget budget() {
-        return budget;
     }
 
     /**
@@ -90,32 +76,14 @@ final class Attempts {
                 .max()
                 .orElse(1);
         var atOnce = verdicts.stream().noneMatch(Attempts::isTrouble);
-        return atOnce ? 0 : pauseNanos(attempts);
-    }
-
-    /** Returns the pause after this number of attempts without success. The first retry needs none at another endpoint. */
-    long pauseNanos(int attempts) {
-        return attempts == 1 && endpoints.restNanos(now()) == 0 ? 0 : retries.nanos(attempts);
-    }
-
-    /** Records an answer that has no replies for the endpoint that gave it. */
-    void note(Endpoint endpoint, Answer answer) {
-        if (answer instanceof Answer.Refused refused) {
-            endpoint.noted(refused.code() + ": " + refused.detail(), now());
-        } else if (answer instanceof Answer.NotServed notServed) {
-            endpoint.failed(notServed.reason(), rests, now());
-            endpoint.restsAtLeast(notServed.restNanos(), now());
-        } else {
-            endpoint.served();
-            budget.served();
-        }
+        return atOnce ? 0 : failover.pauseNanos(attempts);
     }
 
     private List<Verdict> verdicts(Batch batch, Answer answer, boolean tokenRenewed) {
         if (answer instanceof Answer.Replied replied) {
             return replied(batch, replied);
         }
-        note(batch.endpoint(), answer);
+        failover.note(batch.endpoint(), answer);
         if (answer instanceof Answer.Refused refused) {
             return refused(batch, refused, tokenRenewed);
         }
@@ -130,7 +98,7 @@ final class Attempts {
         if (replies.size() != operations.size()) {
             var reason =
                     "the answer has " + replies.size() + " replies; the number of operations is " + operations.size();
-            endpoint.failed(reason, rests, now());
+            failover.note(endpoint, new Answer.NotServed(reason, true));
             return each(batch, pending -> new Verdict.Again(reason, true, false));
         }
         time.learn(replied.response().timeMillis(), now());
@@ -142,12 +110,11 @@ final class Attempts {
                 .map(verdict -> ((Verdict.Again) verdict).reason())
                 .toList();
         if (!troubles.isEmpty() && troubles.size() == verdicts.size()) {
-            endpoint.failed(troubles.get(0), rests, now());
+            failover.note(endpoint, new Answer.NotServed(troubles.get(0), true));
             return verdicts;
         }
         troubles.stream().findFirst().ifPresent(reason -> endpoint.noted(reason, now()));
-        endpoint.served();
-        budget.served();
+        failover.note(endpoint, replied);
         return verdicts;
     }
 
@@ -178,16 +145,9 @@ final class Attempts {
     private Verdict refusedHere(Pending pending, Answer.Refused refused, URI endpoint) {
         var refusals = pending.refusals();
         boolean isFirst = refusals.add(endpoint);
-        return areFinal(refusals)
+        return failover.areFinal(refusals, refusals::contains)
                 ? Verdicts.refused(pending, refused.code(), refused.detail())
                 : new Verdict.Again(refused.code(), false, isFirst);
-    }
-
-    /** Returns whether no other endpoint may serve what these endpoints refused. */
-    boolean areFinal(LocalRefusals refusals) {
-        return endpoints.all().stream()
-                        .noneMatch(other -> !refusals.contains(other.uri()) && other.restsNanos(now()) == 0)
-                && refusals.areFinal(endpoints.all().stream().map(Endpoint::uri).toList());
     }
 
     private static List<Verdict> each(Batch batch, Function<Pending, Verdict> judge) {

@@ -5,10 +5,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * The daemon threads of one connection: workers for its queue, which never block, a timer, one thread for each subscription and
@@ -56,6 +58,19 @@ final class ClientThreads implements AutoCloseable {
                 (task, pool) -> task.run());
         timer = new ScheduledThreadPoolExecutor(1, named("timer"), (task, pool) -> {});
         timer.setRemoveOnCancelPolicy(true);
+        timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+    }
+
+    /** Returns these threads with the real clock and real random numbers. */
+    TransportEnvironment environment(Function<Failure, ? extends RuntimeException> exceptions) {
+        return new TransportEnvironment(
+                System::nanoTime,
+                timer(),
+                () -> ThreadLocalRandom.current().nextDouble(),
+                workers,
+                callbacks,
+                exceptions);
     }
 
     Executor workers() {

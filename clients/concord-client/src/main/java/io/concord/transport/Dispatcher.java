@@ -1,10 +1,10 @@
 package io.concord.transport;
 
-import io.concord.core.protocol.client.LocalRefusals;
 import io.concord.settings.TransportSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * one. A single lock guards everything; it is not held while requests are encoded or sent, nor while stages are completed.
  */
 final class Dispatcher implements AutoCloseable {
-    private final Object lock = new Object();
+    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    private final Object lock;
+    private final Failover failover;
     private final TransportSettings settings;
     private final TransportEnvironment environment;
     private final TokenSource tokens;
@@ -38,8 +41,15 @@ final class Dispatcher implements AutoCloseable {
         this.tokens = tokens;
         this.exchange = exchange;
         this.environment = environment;
-        this.attempts = new Attempts(settings, endpoints, environment);
+        this.failover = new Failover(endpoints, environment, PAUSE_NANOS_MAX, PAUSE_NANOS_MAX);
+        this.lock = failover;
+        this.attempts = new Attempts(settings, endpoints, failover, environment);
         this.queue = new OperationQueue(settings);
+    }
+
+    /** Returns the failover that other requests share with the batches. */
+    Failover failover() {
+        return failover;
     }
 
     /** Queues an operation. Its stage fails at once if a limit is reached or the connection is closed. */
@@ -73,63 +83,10 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** Returns whether no other endpoint may serve a request that these endpoints refused. */
-    boolean areFinal(LocalRefusals refusals) {
-        synchronized (lock) {
-            return attempts.areFinal(refusals);
-        }
-    }
-
     /** Returns the cluster's time, which is known after the first answer to an operation. */
     long clusterTimeMillis() {
         synchronized (lock) {
             return attempts.clusterTimeMillis();
-        }
-    }
-
-    /**
-     * Returns the endpoint for a request that is not a batch; empty while all are paused.
-     *
-     * @param failed the endpoint that did not serve the last attempt; null if there was none
-     */
-    Optional<Endpoint> usable(@Nullable Endpoint failed) {
-        synchronized (lock) {
-            return failed == null ? endpoints.usable(now()) : endpoints.after(failed, now());
-        }
-    }
-
-    /**
-     * Records the answer to a request that is not a batch.
-     *
-     * @param attempts how often the request has been sent
-     * @return how long it must wait before it is sent again
-     */
-    long answered(Endpoint endpoint, Answer answer, int attempts) {
-        synchronized (lock) {
-            if (answer instanceof Answer.NotServed notServed
-                    && notServed.restNanos() == 0
-                    && exchange.hasConnection(endpoint.uri())) {
-                endpoint.noted(notServed.reason(), now());
-            } else {
-                this.attempts.note(endpoint, answer);
-            }
-            if (answer instanceof Answer.NotServed) {
-                return Math.max(
-                        this.attempts.pauseNanos(attempts),
-                        this.attempts.budget().take(now()));
-            }
-            if (answer instanceof Answer.Refused refused && refused.isLocal()) {
-                endpoints.leave(endpoint);
-                return this.attempts.pauseNanos(attempts);
-            }
-            return 0;
-        }
-    }
-
-    /** Returns the failure of a request that is not a batch and had no answer. */
-    Failure unanswered(String what, boolean maybeCarriedOut, long submittedNanos, String why) {
-        synchronized (lock) {
-            return failure(what, maybeCarriedOut, submittedNanos, why);
         }
     }
 
@@ -232,7 +189,7 @@ final class Dispatcher implements AutoCloseable {
 
     /** Makes lanes ready again after a pause, and as soon as the retry budget allows it. Returns whether they are ready now. */
     private boolean retry(List<OperationQueue.Lane> lanes, long pauseNanos) {
-        long wait = pauseNanos > 0 ? pauseNanos : attempts.budget().take(now());
+        long wait = pauseNanos > 0 ? pauseNanos : failover.takeRetry();
         if (wait > 0) {
             later(wait, () -> retry(lanes, 0));
             return false;
@@ -300,17 +257,10 @@ final class Dispatcher implements AutoCloseable {
     private List<Pending> failed(List<Pending> operations, String why) {
         for (var pending : operations) {
             pending.end(new Verdict.Failed(
-                    failure(pending.describe(), pending.maybeCarriedOut(), pending.submittedNanos(), why)));
+                    failover.unanswered(pending.describe(), pending.maybeCarriedOut(), pending.submittedNanos(), why)));
             queue.remove(pending);
         }
         return operations;
-    }
-
-    private Failure failure(String what, boolean maybeCarriedOut, long submittedNanos, String why) {
-        var details = why + "; " + endpoints.failuresSince(submittedNanos);
-        return maybeCarriedOut
-                ? Failure.indeterminate(what + " may have been carried out or not: " + details)
-                : Failure.unavailable(what + " was not carried out: " + details);
     }
 
     /** Completes stages on a callback thread, or on this thread if none can be had, so that no caller waits for ever. */

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Sends requests to endpoints. */
-interface Exchange {
+interface Exchange extends Sender {
     /**
      * A batch to send.
      *
@@ -31,16 +31,6 @@ interface Exchange {
     CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post);
 
     /**
-     * Sends a request other than a batch.
-     *
-     * @param timeoutNanos how long the server may take
-     * @param heldNanos how long it may wait besides, before it answers
-     * @return completes like {@link #post}, or earlier with {@link Answer.NotServed#STILL_HELD}
-     */
-    CompletableFuture<Answer> send(
-            URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos);
-
-    /**
      * Asks for the status of the cluster as this endpoint sees it, which is JSON.
      *
      * @return completes like {@link #post}
@@ -49,12 +39,4 @@ interface Exchange {
 
     /** Closes the standing connection to the endpoint, if there is one. */
     default void disconnect(URI endpoint) {}
-
-    /**
-     * Returns whether batches to the endpoint have a connection of their own, so that failures of other requests do not affect
-     * them.
-     */
-    default boolean hasConnection(URI endpoint) {
-        return false;
-    }
 }

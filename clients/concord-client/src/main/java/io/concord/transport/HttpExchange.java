@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -53,14 +54,19 @@ final class HttpExchange implements Exchange, AutoCloseable {
         this.aside = threads.callbacks();
         this.routing = routing;
         this.end = new ClientEnd(threads.callbacks());
+        this.client = builder(settings.connectTimeout(), tls)
+                .proxy(routing)
+                .executor(end)
+                .build();
+    }
+
+    static HttpClient.Builder builder(Duration connectTimeout, Optional<SSLContext> tls) {
         var builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(settings.connectTimeout())
-                .proxy(routing)
-                .executor(end);
+                .connectTimeout(connectTimeout);
         tls.ifPresent(builder::sslContext);
-        this.client = builder.build();
+        return builder;
     }
 
     @Override
@@ -76,13 +82,8 @@ final class HttpExchange implements Exchange, AutoCloseable {
     @Override
     public CompletableFuture<Answer> send(
             URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos) {
-        var separator = request.target().indexOf('?') < 0 ? "?" : "&";
-        var timeout = timeout(Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)));
-        var builder = request(endpoint, request.target() + separator + timeout, token);
-        request.headers().forEach(builder::header);
-        if (request.isWrite()) {
-            builder.method(request.method(), HttpRequest.BodyPublishers.ofString(request.body()));
-        }
+        var timeout = Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)) + "ms";
+        var builder = request(endpoint, request.with(QueryParameters.TIMEOUT, timeout), token);
         var sent = send(builder.build(), timeoutNanos + heldNanos + GRACE_NANOS, ANSWER_BYTES_MAX);
         var answer = answer(sent, AnswerReader::readOther, endpoint);
         if (heldNanos > HELD_NANOS_MAX) {
@@ -138,6 +139,14 @@ final class HttpExchange implements Exchange, AutoCloseable {
         var request = HttpRequest.newBuilder(endpoint.resolve(pathAndQuery));
         token.ifPresent(given -> request.header("Authorization", "Bearer " + given));
         return request;
+    }
+
+    static HttpRequest.Builder request(URI endpoint, Request request, Optional<String> token) {
+        var builder = request(endpoint, request.target(), token);
+        request.headers().forEach(builder::header);
+        return request.isWrite()
+                ? builder.method(request.method(), HttpRequest.BodyPublishers.ofByteArray(request.body()))
+                : builder;
     }
 
     /** Fails the requests in flight and closes all connections. Does not wait for that. */

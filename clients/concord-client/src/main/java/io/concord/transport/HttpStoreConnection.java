@@ -3,7 +3,6 @@ package io.concord.transport;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
-import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.EmbeddedAddress;
@@ -51,13 +50,7 @@ public final class HttpStoreConnection implements StoreConnection {
         this.link = link;
         var tls = Tls.context(settings.tls());
         threads = new ClientThreads();
-        environment = new TransportEnvironment(
-                System::nanoTime,
-                threads.timer(),
-                () -> ThreadLocalRandom.current().nextDouble(),
-                threads.workers(),
-                threads.callbacks(),
-                exceptions);
+        environment = threads.environment(exceptions);
         uris = settings.address().endpoints();
         var routing = new Routing(settings, InetAddress::getByName, environment, threads.tunnels());
         http = new HttpExchange(settings.transport(), tls, routing, threads);
@@ -80,7 +73,7 @@ public final class HttpStoreConnection implements StoreConnection {
         var exchange = new JudgedExchange(direct, liveness);
         dispatcher = new Dispatcher(settings.transport(), endpoints, tokens, exchange, environment);
         requests = new Requests(
-                dispatcher,
+                dispatcher.failover(),
                 tokens,
                 exchange,
                 environment,
@@ -140,8 +133,7 @@ public final class HttpStoreConnection implements StoreConnection {
      */
     public CompletableFuture<String> send(Request request) {
         leaderSearch.onOperation();
-        var isComplete = !request.isWrite() || request.headers().containsKey(Headers.IDEMPOTENCY_KEY);
-        return requests.send(isComplete ? request : request.withHeader(Headers.IDEMPOTENCY_KEY, newRequestId()));
+        return requests.send(request.isRepeatable() ? request : request.named(newRequestId()));
     }
 
     /** Returns an id for a request that is sent several times, with different parameters. */

@@ -14,17 +14,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request for what batches cannot do, such as one for a lock. An attempt that changes something is recognised by
  * its {@link Headers#IDEMPOTENCY_KEY}.
  *
- * @param subject what the request is about, for messages
+ * @param subject what the request is about, for messages; by default its path
  * @param target path and query
  * @param held how long the server may hold the answer back, in addition to the timeout of an operation
  */
+// Justification: the record is never compared, and the array is never changed.
+@SuppressWarnings("ArrayRecordComponent")
 public record Request(
-        String subject, String method, String target, Map<String, String> headers, String body, Duration held) {
+        String subject, String method, String target, Map<String, String> headers, byte[] body, Duration held) {
     private static final String GET = "GET";
     private static final String CONTENT_TYPE = "Content-Type";
 
@@ -48,8 +51,24 @@ public record Request(
         return of(subject, "DELETE", path);
     }
 
+    public static Request get(String path) {
+        return get(path, path);
+    }
+
+    public static Request post(String path) {
+        return post(path, path);
+    }
+
+    public static Request put(String path) {
+        return put(path, path);
+    }
+
+    public static Request delete(String path) {
+        return delete(path, path);
+    }
+
     private static Request of(String subject, String method, String path) {
-        return new Request(subject, method, path, Map.of(), "", Duration.ZERO);
+        return new Request(subject, method, path, Map.of(), new byte[0], Duration.ZERO);
     }
 
     /** Encodes a text as one segment of a path, or as the value of a query parameter. */
@@ -57,8 +76,11 @@ public record Request(
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Returns this request with one more query parameter. */
-    public Request with(String parameter, Object value) {
+    /** Returns this request with one more query parameter; unchanged if the value is null. */
+    public Request with(String parameter, @Nullable Object value) {
+        if (value == null) {
+            return this;
+        }
         var separator = target.indexOf('?') < 0 ? "?" : "&";
         var longer = target + separator + parameter + "=" + encoded(value.toString());
         return new Request(subject, method, longer, headers, body, held);
@@ -70,9 +92,32 @@ public record Request(
         return new Request(subject, method, target, more, body, held);
     }
 
+    /** Returns this request with an id. The cluster carries out a write once, even if it gets it several times with one id. */
+    public Request named(String id) {
+        return withHeader(Headers.IDEMPOTENCY_KEY, id);
+    }
+
+    /** Returns a request that creates something and changes nothing that exists. */
+    public Request ifAbsent() {
+        return withHeader("If-None-Match", "*");
+    }
+
+    /** Returns a request that changes something only if it has this revision; unchanged if the revision is null. */
+    public Request ifRevision(@Nullable Long revision) {
+        return revision == null ? this : withHeader("If-Match", "\"" + revision + "\"");
+    }
+
+    public Request json(String text) {
+        return withBody("application/json", text);
+    }
+
     public Request withBody(String contentType, String text) {
+        return withBody(contentType, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public Request withBody(String contentType, byte[] bytes) {
         return new Request(
-                subject, method, target, withHeader(CONTENT_TYPE, contentType).headers(), text, held);
+                subject, method, target, withHeader(CONTENT_TYPE, contentType).headers(), bytes, held);
     }
 
     public Request heldFor(Duration time) {
@@ -123,8 +168,13 @@ public record Request(
                 end < 0 ? "" : target.substring(end + 1),
                 Objects.requireNonNull(headers.get(Headers.IDEMPOTENCY_KEY), "a write has an id"),
                 headers.getOrDefault(Headers.FENCE, ""),
-                ByteBuffer.wrap(body.getBytes(StandardCharsets.UTF_8)));
+                ByteBuffer.wrap(body));
         return single.body().remaining() > SingleRequest.BODY_BYTES_MAX ? Optional.empty() : Optional.of(single);
+    }
+
+    /** Returns whether the request may be sent again after an attempt that may have been carried out. */
+    public boolean isRepeatable() {
+        return !isWrite() || headers.containsKey(Headers.IDEMPOTENCY_KEY);
     }
 
     boolean isWrite() {

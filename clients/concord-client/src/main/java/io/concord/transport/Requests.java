@@ -3,6 +3,7 @@ package io.concord.transport;
 import io.concord.core.protocol.client.LocalRefusals;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -11,15 +12,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the requests of a connection that are not batches. They go to the same endpoint as the batches, and to another one if it
- * fails.
+ * Sends requests that are not batches, to one endpoint after the other until one serves or refuses them. A write without a request
+ * id is sent again only if it has certainly not been carried out.
  */
 final class Requests implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final Dispatcher dispatcher;
+    private final Failover failover;
     private final TokenSource tokens;
-    private final Exchange exchange;
+    private final Sender sender;
     private final TransportEnvironment environment;
     private final long timeoutNanos;
     private final Set<Sending> open = ConcurrentHashMap.newKeySet();
@@ -27,14 +28,10 @@ final class Requests implements AutoCloseable {
 
     /** @param timeoutNanos how long a request takes at most, without the time for which the server may hold its answer back */
     Requests(
-            Dispatcher dispatcher,
-            TokenSource tokens,
-            Exchange exchange,
-            TransportEnvironment environment,
-            long timeoutNanos) {
-        this.dispatcher = dispatcher;
+            Failover failover, TokenSource tokens, Sender sender, TransportEnvironment environment, long timeoutNanos) {
+        this.failover = failover;
         this.tokens = tokens;
-        this.exchange = exchange;
+        this.sender = sender;
         this.environment = environment;
         this.timeoutNanos = timeoutNanos;
     }
@@ -66,6 +63,8 @@ final class Requests implements AutoCloseable {
         // Guarded by this.
         private int attempts;
         private final LocalRefusals refusals = new LocalRefusals();
+        private final Set<URI> asked = new HashSet<>();
+        private Answer.@Nullable Refused localRefusal;
         private boolean tokenRenewed;
         private boolean underWay;
         private boolean isIndeterminate;
@@ -92,7 +91,11 @@ final class Requests implements AutoCloseable {
             if (answer.isDone()) {
                 return;
             }
-            var endpoint = dispatcher.usable(failed());
+            if (!sender.hasTimeAfter(failover.restNanos())) {
+                end("no time is left for another attempt");
+                return;
+            }
+            var endpoint = failover.usable(failed());
             if (endpoint.isEmpty()) {
                 later(PAUSE_NANOS);
                 return;
@@ -101,12 +104,13 @@ final class Requests implements AutoCloseable {
             synchronized (this) {
                 sent = attempts == 0 ? request : request.after(Duration.ofNanos(now() - submittedNanos));
                 attempts++;
+                asked.add(endpoint.get().uri());
                 underWay = request.isWrite();
             }
             long left = submittedNanos + wholeNanos - now();
             long held = Math.max(left - timeoutNanos, 0);
             tokens.current()
-                    .thenCompose(token -> exchange.send(
+                    .thenCompose(token -> sender.send(
                                     endpoint.get().uri(), token, sent, Batch.attemptNanos(left - held), held)
                             .thenAccept(given -> answered(endpoint.get(), token, given)))
                     .exceptionally(failure -> {
@@ -130,19 +134,25 @@ final class Requests implements AutoCloseable {
             }
             var renewed = given.refusesToken() && tokens.renew(token);
             int attempt;
+            boolean mustEnd;
             synchronized (this) {
                 attempt = attempts;
                 underWay = false;
-                failed = given instanceof Answer.NotServed ? endpoint : null;
+                failed = endpoint;
                 isIndeterminate |=
                         given instanceof Answer.NotServed notServed && notServed.maybeCarriedOut() && request.isWrite();
+                mustEnd = isIndeterminate && !request.isRepeatable();
             }
-            long pauseNanos = dispatcher.answered(endpoint, given, attempt);
+            long pauseNanos = failover.answered(endpoint, given, attempt, sender.hasConnection(endpoint.uri()));
             if (given instanceof Answer.Responded responded) {
                 environment.callbacks().execute(() -> answer.complete(responded.json()));
-            } else if (given instanceof Answer.Refused refused
-                    && !(refused.isLocal() && mayTryAgain(endpoint.uri(), renewed))) {
-                refuse(refused.code(), refused.detail());
+                return;
+            }
+            var refusal = finalRefusal(endpoint.uri(), given, renewed);
+            if (mustEnd) {
+                environment.callbacks().execute(() -> end("it has no request id, so it is not sent again"));
+            } else if (refusal != null) {
+                refuse(refusal.code(), refusal.detail());
             } else if (pauseNanos > 0) {
                 later(pauseNanos);
             } else {
@@ -150,14 +160,20 @@ final class Requests implements AutoCloseable {
             }
         }
 
-        /** Returns whether another token or another endpoint may be accepted. */
-        private synchronized boolean mayTryAgain(URI endpoint, boolean renewed) {
-            if (renewed && !tokenRenewed) {
-                tokenRenewed = true;
-                return true;
+        /** Returns the refusal that ends the request; null if another token or another endpoint may be accepted. */
+        private synchronized Answer.@Nullable Refused finalRefusal(URI endpoint, Answer given, boolean renewed) {
+            if (given instanceof Answer.Refused refused) {
+                if (!refused.isLocal()) {
+                    return refused;
+                }
+                if (renewed && !tokenRenewed) {
+                    tokenRenewed = true;
+                    return null;
+                }
+                refusals.add(endpoint);
+                localRefusal = refused;
             }
-            refusals.add(endpoint);
-            return !dispatcher.areFinal(refusals);
+            return failover.areFinal(refusals, asked::contains) ? localRefusal : null;
         }
 
         private void refuse(String code, String detail) {
@@ -176,7 +192,7 @@ final class Requests implements AutoCloseable {
             synchronized (this) {
                 maybeCarriedOut = isIndeterminate || underWay;
             }
-            fail(dispatcher.unanswered(request.subject(), maybeCarriedOut, submittedNanos, why));
+            fail(failover.unanswered(request.subject(), maybeCarriedOut, submittedNanos, why));
         }
 
         private void fail(Failure failure) {

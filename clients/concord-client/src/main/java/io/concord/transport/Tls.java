@@ -4,8 +4,10 @@ import io.concord.core.format.SavedText;
 import io.concord.settings.IllegalSettingsException;
 import io.concord.settings.TlsSettings;
 import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
@@ -19,7 +21,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the TLS context of a connection. Host names are always verified; nothing here can disable that. */
-final class Tls {
+public final class Tls {
     private static final String TRUSTSTORE = "the truststore ";
     private static final String KEYSTORE = "the key store ";
 
@@ -46,11 +48,26 @@ final class Tls {
         }
     }
 
+    /**
+     * Returns a context that trusts only the certificates of a PEM file.
+     *
+     * @throws EOFException if the file contains no certificate
+     */
+    public static SSLContext trusting(Path file) throws IOException, GeneralSecurityException {
+        var context = SSLContext.getInstance("TLS");
+        context.init(null, trustManagers(pem(file)), null);
+        return context;
+    }
+
+    private static TrustManager[] trustManagers(KeyStore trusted) throws GeneralSecurityException {
+        var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(trusted);
+        return factory.getTrustManagers();
+    }
+
     private static TrustManager[] trustManagers(TlsSettings.Store store) {
         try {
-            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store.type().equals(TlsSettings.PEM) ? pem(store) : load(store));
-            return factory.getTrustManagers();
+            return trustManagers(store.type().equals(TlsSettings.PEM) ? pem(store.file()) : load(store));
         } catch (IOException | GeneralSecurityException e) {
             throw unusable(TRUSTSTORE, store, e);
         }
@@ -66,15 +83,15 @@ final class Tls {
         }
     }
 
-    private static KeyStore pem(TlsSettings.Store store) throws IOException, GeneralSecurityException {
+    private static KeyStore pem(Path file) throws IOException, GeneralSecurityException {
         var trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
-        var in = new ByteArrayInputStream(SavedText.unmarked(Files.readAllBytes(store.file())));
+        var in = new ByteArrayInputStream(SavedText.unmarked(Files.readAllBytes(file)));
         for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
             trusted.setCertificateEntry("trusted-" + trusted.size(), certificate);
         }
         if (trusted.size() == 0) {
-            throw new IOException("the file contains no certificate");
+            throw new EOFException("the file contains no certificate");
         }
         return trusted;
     }

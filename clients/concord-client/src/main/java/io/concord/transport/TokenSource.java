@@ -36,7 +36,7 @@ interface TokenSource {
         return constant(Optional.empty());
     }
 
-    private static TokenSource constant(Optional<String> token) {
+    static TokenSource constant(Optional<String> token) {
         var known = CompletableFuture.completedFuture(token);
         return new TokenSource() {
             @Override

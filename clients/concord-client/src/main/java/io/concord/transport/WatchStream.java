@@ -9,12 +9,12 @@ import io.concord.core.protocol.client.ErrorAnswer;
 import io.concord.core.protocol.watch.WatchFrame;
 import io.concord.core.protocol.watch.WatchFrameReader;
 import io.concord.core.protocol.watch.WatchFrameWriter;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,10 +37,10 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     private static final long OPENING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * Seconds of silence after which a stream counts as broken, although its member lives. A server sends progress after 5 s of
+     * Silence after which a stream counts as broken, although its member lives. A server sends progress after 5 s of
      * silence (concord.watch.progress-millis).
      */
-    private static final int SILENT_TICKS_MAX = 12;
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(12);
 
     private static final long PAUSE_NANOS_FIRST = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
@@ -180,10 +179,8 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         if (!type.equals(WatchFrameWriter.MEDIA_TYPE)) {
             throw new IOException("the answer is not a watch stream but '" + type + "'");
         }
-        var silence = new Silence(body);
-        silence.listen();
-        try {
-            var reader = new WatchFrameReader(silence);
+        try (var limited = new IdleLimit(body, SILENCE_MAX, environment.timer(), environment.callbacks())) {
+            var reader = new WatchFrameReader(limited);
             var frame = reader.next();
             while (frame.isPresent() && !isClosed()) {
                 failures = 0;
@@ -195,8 +192,6 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
                 passToObserver(frame.get());
                 frame = reader.next();
             }
-        } finally {
-            silence.over = true;
         }
         if (!isClosed()) {
             nextEndpoint();
@@ -294,52 +289,6 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
 
     private static void abort(CompletableFuture<HttpResponse<InputStream>> request) {
         request.cancel(true);
-        request.thenAccept(response -> closeBody(response.body()));
-    }
-
-    private static void closeBody(InputStream body) {
-        try {
-            body.close();
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the stream had ended already", e);
-        }
-    }
-
-    /** A stream that closes itself if one read waits for too long. The time that the observer takes does not count. */
-    private final class Silence extends FilterInputStream {
-        private final AtomicInteger silentTicks = new AtomicInteger();
-        private volatile boolean isReading;
-        private volatile boolean over;
-
-        Silence(InputStream body) {
-            super(body);
-        }
-
-        @Override
-        public int read() throws IOException {
-            var one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            silentTicks.set(0);
-            isReading = true;
-            try {
-                return in.read(bytes, offset, length);
-            } finally {
-                isReading = false;
-            }
-        }
-
-        void listen() {
-            environment.timer().after(Liveness.TICK_NANOS, () -> {
-                if (isReading && silentTicks.incrementAndGet() >= SILENT_TICKS_MAX) {
-                    environment.callbacks().execute(() -> closeBody(in));
-                } else if (!over) {
-                    listen();
-                }
-            });
-        }
+        request.thenAccept(response -> IdleLimit.close(response.body()));
     }
 }

@@ -267,11 +267,11 @@ class DispatcherTest {
         exchange.connect(H1);
         var failed = dispatcher.current();
 
-        dispatcher.answered(failed, REFUSED_CONNECTION, 1);
+        dispatcher.failover().answered(failed, REFUSED_CONNECTION, 1, exchange.hasConnection(failed.uri()));
         put("a", "v");
 
         assertThat(exchange.asked()).containsExactly(H1);
-        assertThat(dispatcher.usable(failed)).map(Endpoint::uri).contains(H2);
+        assertThat(dispatcher.failover().usable(failed)).map(Endpoint::uri).contains(H2);
     }
 
     @Test

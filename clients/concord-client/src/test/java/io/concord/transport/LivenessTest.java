@@ -50,7 +50,11 @@ class LivenessTest {
     private final Dispatcher dispatcher =
             new Dispatcher(TransportSettings.STANDARD, endpoints, tokens, judged, environment);
     private final Requests requests = new Requests(
-            dispatcher, tokens, judged, environment, Duration.ofSeconds(5).toNanos());
+            dispatcher.failover(),
+            tokens,
+            judged,
+            environment,
+            Duration.ofSeconds(5).toNanos());
     private final List<ClusterState> states = new ArrayList<>();
     private final List<String> moves = new ArrayList<>();
     private final List<Level> logged = new ArrayList<>();

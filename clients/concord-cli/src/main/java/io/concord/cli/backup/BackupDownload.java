@@ -2,8 +2,8 @@ package io.concord.cli.backup;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -21,7 +21,7 @@ record BackupDownload(RemoteCluster cluster, LongConsumer progress) implements N
     /** Copies the backup from the first node that sends all of it. If the connection breaks, starts again with the next node. */
     @Override
     public void writeTo(FileChannel file) throws IOException {
-        var request = RemoteRequest.get(Routes.CLUSTER_BACKUP);
+        var request = Request.get(Routes.CLUSTER_BACKUP);
         var response = cluster.open(request);
         for (int left = cluster.access().endpoints().size(); !isCopied(response.body(), file); left--) {
             if (left == 0) {

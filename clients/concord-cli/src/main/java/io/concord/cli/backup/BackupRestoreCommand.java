@@ -5,9 +5,9 @@ import io.concord.cli.console.Progress;
 import io.concord.cli.remote.Access;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
@@ -64,8 +64,7 @@ final class BackupRestoreCommand extends ChangeCommand {
     /** Cancels the running restore, no matter which client started it. It may end in the meantime. */
     private int abort() {
         var cluster = access().cluster();
-        var running =
-                cluster.send(RemoteRequest.get(Routes.CLUSTER_RESTORE)).json().getJsonObject("restore");
+        var running = cluster.send(Request.get(Routes.CLUSTER_RESTORE)).json().getJsonObject("restore");
         long id = running == null ? 0 : running.getJsonNumber("id").longValue();
         boolean isAborted = running != null && isAborted(cluster, id);
         var result = Json.createObjectBuilder().add("aborted", isAborted);
@@ -77,7 +76,7 @@ final class BackupRestoreCommand extends ChangeCommand {
     }
 
     private static boolean isAborted(RemoteCluster cluster, long id) {
-        var answer = cluster.send(RemoteRequest.delete(Routes.CLUSTER_RESTORE + "/" + id));
+        var answer = cluster.send(Request.delete(Routes.CLUSTER_RESTORE + "/" + id));
         return answer.headers().firstValueAsLong(Headers.DELETED).orElse(0) > 0;
     }
 

@@ -2,18 +2,17 @@ package io.concord.cli.backup;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.backup.BackupReader;
 import io.concord.core.backup.BackupTotals;
 import io.concord.core.backup.RecordFormat;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.util.function.LongConsumer;
 
 /**
@@ -63,7 +62,7 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
                 .add("revision", verified.header().revision())
                 .add("clusterTimeMillis", verified.header().timeMillis())
                 .add("force", force);
-        return number(send(RemoteRequest.post(Routes.CLUSTER_RESTORE), body), "id");
+        return number(send(Request.post(Routes.CLUSTER_RESTORE), body), "id");
     }
 
     private BackupTotals sendParts(long id, LongConsumer progress) throws IOException {
@@ -86,8 +85,8 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
     }
 
     private void send(long id, long sequence, ByteWriter part) {
-        cluster.send(RemoteRequest.put(Routes.CLUSTER_RESTORE + "/" + id + "/" + sequence)
-                .content(RECORDS, BodyPublishers.ofByteArray(part.toByteArray())));
+        cluster.send(
+                Request.put(Routes.CLUSTER_RESTORE + "/" + id + "/" + sequence).withBody(RECORDS, part.toByteArray()));
     }
 
     private JsonObject finish(long id, BackupTotals totals) {
@@ -98,19 +97,19 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
                 .add("revocations", totals.revocations())
                 .add("rules", totals.rules())
                 .add("digest", totals.digest().toString());
-        return send(RemoteRequest.post(Routes.CLUSTER_RESTORE + "/" + id + "/finish"), body);
+        return send(Request.post(Routes.CLUSTER_RESTORE + "/" + id + "/finish"), body);
     }
 
     /** Tries to cancel the restore. If that fails, the cluster cancels it later by itself. */
     private void abort(long id) {
         try {
-            cluster.send(RemoteRequest.delete(Routes.CLUSTER_RESTORE + "/" + id));
+            cluster.send(Request.delete(Routes.CLUSTER_RESTORE + "/" + id));
         } catch (CommandFailure e) {
             // The failure that ended the restore is the one to report.
         }
     }
 
-    private JsonObject send(RemoteRequest request, JsonObjectBuilder body) {
+    private JsonObject send(Request request, JsonObjectBuilder body) {
         return cluster.send(request.json(body.build().toString())).json();
     }
 

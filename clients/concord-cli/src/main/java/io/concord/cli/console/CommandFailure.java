@@ -81,12 +81,6 @@ public final class CommandFailure extends RuntimeException {
         return known.code().equals(code);
     }
 
-    /** Returns whether the store itself refused. It answers a repeated request by what the earlier attempt did. */
-    public boolean isOfTheStore() {
-        return code != null
-                && ErrorCode.of(code).filter(ErrorCode::isOfTheStore).isPresent();
-    }
-
     /** Returns one of {@link ExitCodes}. */
     public int exitCode() {
         return exitCode;

@@ -3,8 +3,8 @@ package io.concord.cli.doctor;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.members.StatusView;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import java.net.URI;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ record Examiner(RemoteCluster cluster, Clock clock) {
         var status = StatusView.at(cluster, endpoint);
         var asked = clock.instant();
         var begin = System.nanoTime();
-        var answer = cluster.sendOnce(endpoint, RemoteRequest.get(Routes.CLUSTER_DIAGNOSIS));
+        var answer = cluster.sendOnce(endpoint, Request.get(Routes.CLUSTER_DIAGNOSIS));
         var elapsedMillis = (System.nanoTime() - begin) / NANOS_OF_MILLI;
         return MemberFacts.of(endpoint, status, answer.json(), asked, elapsedMillis);
     }

@@ -2,12 +2,12 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.remote.RemoteAnswer;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.openfeature.evaluator.Document;
 import io.concord.openfeature.evaluator.Flag;
 import io.concord.openfeature.evaluator.FlagSet;
 import io.concord.openfeature.evaluator.Mistake;
 import io.concord.openfeature.evaluator.SharedRules;
+import io.concord.transport.Request;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,7 +19,7 @@ public final class PlainPut {
     private PlainPut() {}
 
     /** Returns warnings about an entry of the default namespace; none if it is a valid flag, or is not below {@code flags/}. */
-    public static List<String> warnings(String key, byte[] value, Function<RemoteRequest, RemoteAnswer> cluster) {
+    public static List<String> warnings(String key, byte[] value, Function<Request, RemoteAnswer> cluster) {
         if (!key.startsWith(PrefixOption.DEFAULT)) {
             return List.of();
         }
@@ -40,7 +40,7 @@ public final class PlainPut {
     }
 
     /** The prefix of the provider is unknown, so the shared rules of any prefix of the key are good enough. */
-    private static List<Mistake> ofFlag(String key, Document flag, Function<RemoteRequest, RemoteAnswer> cluster) {
+    private static List<Mistake> ofFlag(String key, Document flag, Function<Request, RemoteAnswer> cluster) {
         var results = new ArrayList<List<Mistake>>();
         try {
             for (int slash = key.indexOf('/'); slash >= 0; slash = key.indexOf('/', slash + 1)) {

@@ -2,7 +2,7 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.remote.RemoteAnswer;
-import io.concord.cli.remote.RemoteRequest;
+import io.concord.transport.Request;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
@@ -19,7 +19,7 @@ final class PrefixOption {
     private String prefix = DEFAULT;
 
     /** Returns the flags below the prefix. Connects only when they are read. */
-    StoredFlags of(Function<RemoteRequest, RemoteAnswer> cluster) {
+    StoredFlags of(Function<Request, RemoteAnswer> cluster) {
         if (prefix.isEmpty()) {
             throw CommandFailure.usage("--prefix is empty; give one such as " + DEFAULT);
         }

@@ -3,11 +3,11 @@ package io.concord.cli.flags;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.ChangeCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Routes;
 import io.concord.openfeature.evaluator.Document;
 import io.concord.openfeature.evaluator.Node;
 import io.concord.openfeature.evaluator.SharedRules;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
@@ -113,7 +113,7 @@ final class PutFlagCommand extends ChangeCommand {
     }
 
     private long commit(JsonObjectBuilder transaction) {
-        var outcome = send(RemoteRequest.post(Routes.TRANSACTIONS)
+        var outcome = send(Request.post(Routes.TRANSACTIONS)
                         .json(transaction.build().toString()))
                 .json();
         if (!outcome.getBoolean("succeeded")) {

@@ -3,13 +3,13 @@ package io.concord.cli.flags;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.ChangeCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.openfeature.evaluator.Document;
 import io.concord.openfeature.evaluator.Flag;
 import io.concord.openfeature.evaluator.SharedRules;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,7 +63,7 @@ final class SetFlagCommand extends ChangeCommand {
                 .orElseGet(() -> FlagDefinition.create(flag, variant));
         var after = (percent == null ? definition.forAll(variant, force) : definition.forSome(variant, percent, force))
                 .toString();
-        var request = RemoteRequest.put(Routes.KV)
+        var request = Request.put(Routes.KV)
                 .with(QueryParameters.KEY, stored.prefix() + flag)
                 .json(after);
         var answer =

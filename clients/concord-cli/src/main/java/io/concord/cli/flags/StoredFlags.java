@@ -3,7 +3,6 @@ package io.concord.cli.flags;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.RemoteAnswer;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
@@ -12,6 +11,7 @@ import io.concord.openfeature.evaluator.Document;
 import io.concord.openfeature.evaluator.FlagSet;
 import io.concord.openfeature.evaluator.Node;
 import io.concord.openfeature.evaluator.SharedRules;
+import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.Base64;
@@ -22,13 +22,13 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** The entries below the prefix of some flags. Their keys are given without the prefix. */
-record StoredFlags(Function<RemoteRequest, RemoteAnswer> cluster, String prefix) {
+record StoredFlags(Function<Request, RemoteAnswer> cluster, String prefix) {
 
     record Entry(Document document, long revision) {}
 
     Optional<Entry> get(String key) {
         try {
-            var answer = cluster.apply(RemoteRequest.get(Routes.KV).with(QueryParameters.KEY, prefix + key));
+            var answer = cluster.apply(Request.get(Routes.KV).with(QueryParameters.KEY, prefix + key));
             return Optional.of(new Entry(
                     Document.ofJson(answer.text()),
                     RemoteAnswer.revision(answer.headers()).orElseThrow()));
@@ -62,8 +62,8 @@ record StoredFlags(Function<RemoteRequest, RemoteAnswer> cluster, String prefix)
 
     /** Returns all flags as of one revision. */
     FlagSet all() {
-        var answer = cluster.apply(RemoteRequest.get(Routes.KV)
-                .header("Accept", "application/x-ndjson")
+        var answer = cluster.apply(Request.get(Routes.KV)
+                .withHeader("Accept", "application/x-ndjson")
                 .with(QueryParameters.PREFIX, prefix));
         var entries = new HashMap<String, Document>();
         try {

@@ -3,8 +3,8 @@ package io.concord.cli.leases;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.Pause;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.cli.remote.Renewal;
+import io.concord.transport.Request;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.function.BiConsumer;
@@ -50,7 +50,7 @@ final class KeepAliveCommand extends LeaseCommand.OfOne {
 
     /** Renews the lease, and returns its time to live. */
     private Duration renew() {
-        var answer = send(RemoteRequest.post(path() + "/keep-alive"));
+        var answer = send(Request.post(path() + "/keep-alive"));
         var ttl = answer.json().getString("ttl");
         show(answer, renewed -> lease() + " is renewed for " + ttl);
         try {

@@ -6,9 +6,9 @@ import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -53,7 +53,7 @@ public final class LeaseCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            var answer = send(RemoteRequest.post(Routes.LEASES).with(QueryParameters.TTL, ttl));
+            var answer = send(Request.post(Routes.LEASES).with(QueryParameters.TTL, ttl));
             return show(answer, lease -> {
                 terminal()
                         .err()
@@ -71,7 +71,7 @@ public final class LeaseCommand extends CommandGroup {
         @Override
         public Integer call() {
             return show(
-                    send(RemoteRequest.delete(path())),
+                    send(Request.delete(path())),
                     answer -> lease() + " is revoked; this deleted " + answer.get("deleted") + " entries");
         }
     }
@@ -80,7 +80,7 @@ public final class LeaseCommand extends CommandGroup {
     static final class ListAll extends RemoteCommand {
         @Override
         public Integer call() {
-            return show(send(RemoteRequest.get(Routes.LEASES)), "leases", LeaseCommand::table);
+            return show(send(Request.get(Routes.LEASES)), "leases", LeaseCommand::table);
         }
     }
 
@@ -89,7 +89,7 @@ public final class LeaseCommand extends CommandGroup {
         @Override
         public Integer call() {
             return show(
-                    send(RemoteRequest.get(path())),
+                    send(Request.get(path())),
                     lease -> table(List.of(lease)) + "\n\n"
                             + new Table("NAMESPACE", "KEY")
                                     .rows(JsonValues.objects(lease, "entries"), "namespace", "key"));

@@ -8,12 +8,12 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.cli.remote.Renewal;
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -32,7 +32,7 @@ public final class ServiceCommand extends CommandGroup {
     /** Returns the name of a service or an instance as a part of a path. */
     private static String segment(String name) {
         try {
-            return RemoteRequest.segment(CoordinationName.encode(name));
+            return Request.encoded(CoordinationName.encode(name));
         } catch (InvalidValueException e) {
             throw new CommandFailure(ExitCodes.REFUSED, String.valueOf(e.getMessage()));
         }
@@ -113,8 +113,7 @@ public final class ServiceCommand extends CommandGroup {
                     .add("port", port)
                     .add("metadata", values)
                     .build();
-            var answer = send(
-                    RemoteRequest.put(path()).with(QueryParameters.TTL, ttl).json(instance.toString()));
+            var answer = send(Request.put(path()).with(QueryParameters.TTL, ttl).json(instance.toString()));
             if (once || answer.status() == CREATED) {
                 show(answer, registered -> "instance " + registered.getString("id") + " is registered");
             }
@@ -123,7 +122,7 @@ public final class ServiceCommand extends CommandGroup {
 
         private void deregister() {
             try {
-                send(RemoteRequest.delete(path()));
+                send(Request.delete(path()));
             } catch (CommandFailure e) {
                 terminal().warn(e.getMessage() + "; the instance disappears at the end of its time to live");
             }
@@ -143,8 +142,7 @@ public final class ServiceCommand extends CommandGroup {
         public Integer call() {
             var path = service == null ? "" : "/" + segment(service);
             return show(
-                    send(RemoteRequest.get(Routes.SERVICES + path)
-                            .with(QueryParameters.HEALTHY, healthy ? true : null)),
+                    send(Request.get(Routes.SERVICES + path).with(QueryParameters.HEALTHY, healthy ? true : null)),
                     "instances",
                     instances -> new Table("SERVICE", "INSTANCE", "ADDRESS", "PORT", "HEALTHY", "METADATA")
                             .rows(instances, "service", "id", "address", "port", "healthy", "metadata"));

@@ -5,9 +5,9 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.Pause;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -43,9 +43,7 @@ record HandOver(RemoteCluster cluster, StatusView before) {
     /** Asks the leader to hand over. Returns the member that should take over; empty if the answer was lost. */
     private Optional<String> ask() {
         try {
-            var answer = cluster.sendTo(
-                    before.endpoint(),
-                    RemoteRequest.post(Routes.CLUSTER_HAND_OVER).unnamed());
+            var answer = cluster.sendTo(before.endpoint(), Request.post(Routes.CLUSTER_HAND_OVER));
             var successor = JsonValues.text(answer.json().get("successor"));
             if (successor.isEmpty()) {
                 throw CommandFailure.unavailable(

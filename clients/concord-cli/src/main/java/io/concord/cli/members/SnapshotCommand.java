@@ -5,8 +5,8 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import java.net.URI;
 import java.util.ArrayList;
@@ -45,9 +45,8 @@ public final class SnapshotCommand extends RemoteCommand {
     }
 
     private void write(RemoteCluster cluster, URI endpoint) {
-        var snapshot = cluster.sendTo(
-                        endpoint, RemoteRequest.post(Routes.CLUSTER_SNAPSHOT).unnamed())
-                .json();
+        var snapshot =
+                cluster.sendTo(endpoint, Request.post(Routes.CLUSTER_SNAPSHOT)).json();
         show(
                 Json.createObjectBuilder(snapshot).add("endpoint", endpoint.toString()),
                 () -> endpoint + ": snapshot up to index " + JsonValues.text(snapshot.get("index")) + " of the log");

@@ -6,8 +6,8 @@ import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.Pause;
 import io.concord.cli.remote.RemoteAnswer;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.net.URI;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * @param body see {@link Routes#CLUSTER_STATUS}
  */
 public record StatusView(URI endpoint, JsonObject body) {
-    private static final RemoteRequest STATUS = RemoteRequest.get(Routes.CLUSTER_STATUS);
+    private static final Request STATUS = Request.get(Routes.CLUSTER_STATUS);
 
     /** Returns the status from the first endpoint that answers. */
     static StatusView any(RemoteCluster cluster) {

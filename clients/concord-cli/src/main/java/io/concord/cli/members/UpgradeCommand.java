@@ -10,8 +10,8 @@ import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.Pause;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,9 +112,7 @@ public final class UpgradeCommand extends CommandGroup {
         public Integer call() {
             var cluster = access().cluster();
             var leader = StatusView.leader(cluster);
-            cluster.sendTo(
-                    leader.endpoint(),
-                    RemoteRequest.post(Routes.CLUSTER_FINISH_UPGRADE).unnamed());
+            cluster.sendTo(leader.endpoint(), Request.post(Routes.CLUSTER_FINISH_UPGRADE));
             print(finished(cluster, leader.endpoint()));
             return ExitCodes.OK;
         }

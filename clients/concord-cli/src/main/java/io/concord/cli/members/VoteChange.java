@@ -4,9 +4,9 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.Pause;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import java.time.Instant;
 
 /**
@@ -28,7 +28,7 @@ record VoteChange(RemoteCluster cluster, String id, boolean voter) {
      */
     void carryOut() {
         try {
-            cluster.send(request());
+            cluster.sendUnnamed(request());
         } catch (CommandFailure e) {
             if (e.exitCode() != ExitCodes.INDETERMINATE) {
                 throw explained(e);
@@ -49,7 +49,7 @@ record VoteChange(RemoteCluster cluster, String id, boolean voter) {
             }
             Pause.untilNextCheck(indeterminate);
             try {
-                cluster.send(request());
+                cluster.sendUnnamed(request());
                 return;
             } catch (CommandFailure e) {
                 if (!voter
@@ -71,9 +71,9 @@ record VoteChange(RemoteCluster cluster, String id, boolean voter) {
         }
     }
 
-    private RemoteRequest request() {
-        var path = Routes.CLUSTER_MEMBERS + "/" + RemoteRequest.segment(id);
-        return (voter ? RemoteRequest.post(path + "/promote") : RemoteRequest.delete(path)).unnamed();
+    private Request request() {
+        var path = Routes.CLUSTER_MEMBERS + "/" + Request.encoded(id);
+        return voter ? Request.post(path + "/promote") : Request.delete(path);
     }
 
     /** Returns a failure that lists the members if this one does not exist; otherwise the refusal itself. */

@@ -1,10 +1,16 @@
 package io.concord.cli.remote;
 
+import io.concord.cli.console.CommandFailure;
+import io.concord.transport.Tls;
+import java.io.EOFException;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * The address of a cluster, and what is needed to use it.
@@ -25,6 +31,23 @@ public record Access(List<URI> endpoints, Optional<String> token, Optional<Path>
     /** Returns a copy with another timeout. */
     public Access within(Duration newTimeout) {
         return new Access(endpoints, token, authorities, newTimeout);
+    }
+
+    /**
+     * Returns a TLS context that trusts only the authorities; empty if there are none.
+     *
+     * @throws CommandFailure if their file cannot be used
+     */
+    Optional<SSLContext> tls() {
+        return authorities.map(file -> {
+            try {
+                return Tls.trusting(file);
+            } catch (EOFException e) {
+                throw CommandFailure.local("there is no certificate in " + file, e);
+            } catch (IOException | GeneralSecurityException e) {
+                throw CommandFailure.unreadable("the certificates to trust", file, e);
+            }
+        });
     }
 
     /** Omits the token. */

@@ -30,8 +30,10 @@ public final class JavaClient implements AutoCloseable {
     private static final int NOT_FOUND = 404;
 
     /** A logger keeps its settings only while it is referenced. */
-    private final List<Logger> logs =
-            List.of(Logger.getLogger("io.concord.client"), Logger.getLogger("io.concord.transport"));
+    private final List<Logger> logs = List.of(
+            Logger.getLogger("io.concord.client"),
+            Logger.getLogger("io.concord.transport"),
+            Logger.getLogger("io.concord.settings"));
 
     private final Warnings warnings = new Warnings();
     private final Concord concord;
@@ -77,7 +79,7 @@ public final class JavaClient implements AutoCloseable {
                 .ifPresent(first -> builder.token(() -> options.access().token().orElse(first)));
         access.authorities().ifPresent(file -> {
             // Refuses a bad file with the message of the other commands.
-            Authorities.trusting(file);
+            access.tls();
             builder.truststore(file).setting("concord.client.tls.truststore-type", "PEM");
         });
         try {

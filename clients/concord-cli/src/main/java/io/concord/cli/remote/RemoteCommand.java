@@ -5,6 +5,7 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.ResultCommand;
 import io.concord.cli.console.Terminal;
+import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.function.Function;
@@ -22,7 +23,7 @@ public abstract class RemoteCommand extends ResultCommand {
     }
 
     /** Sends a request to the cluster, see {@link RemoteCluster#send}. */
-    protected RemoteAnswer send(RemoteRequest request) {
+    protected RemoteAnswer send(Request request) {
         return access.cluster().send(request);
     }
 

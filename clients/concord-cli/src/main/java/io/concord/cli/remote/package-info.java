@@ -1,4 +1,4 @@
-/** Access to a running cluster over HTTP: endpoints, credentials, retries, and the meaning of the answers. */
+/** Access to a running cluster through the client's transport: endpoints, credentials, and messages about failures. */
 @NullMarked
 package io.concord.cli.remote;
 

@@ -4,9 +4,9 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ final class ExplainCommand extends RemoteCommand {
     }
 
     /** Returns the request. It is a POST, but it changes nothing and can be repeated. */
-    private RemoteRequest question() {
+    private Request question() {
         var body = Json.createObjectBuilder().add("verb", verb);
         JsonValues.add(body, "namespace", namespace == null && keys.areNamed() ? Namespace.DEFAULT.name() : namespace);
         JsonValues.add(body, "key", keys.key);
@@ -97,7 +97,7 @@ final class ExplainCommand extends RemoteCommand {
                     "identity",
                     identity.add("groups", Json.createArrayBuilder(groups)).add("claims", texts));
         }
-        return RemoteRequest.post(Routes.AUTHZ_EXPLAIN).json(body.build().toString());
+        return Request.post(Routes.AUTHZ_EXPLAIN).json(body.build().toString());
     }
 
     /** Refuses options that describe a subject without --as: the answer would be about the caller instead. */

@@ -2,7 +2,7 @@ package io.concord.cli.rules;
 
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.ChangeCommand;
-import io.concord.cli.remote.RemoteRequest;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ final class PutRuleCommand extends ChangeCommand {
     @Override
     public Integer call() {
         var request = RulesCommand.onlyIf(
-                revision, RemoteRequest.put(RulesCommand.path(name)).json(body()));
+                revision, Request.put(RulesCommand.path(name)).json(body()));
         return show(
                 send(request),
                 rule -> "rule " + name + " is in force, at revision " + rule.getJsonNumber("revision")

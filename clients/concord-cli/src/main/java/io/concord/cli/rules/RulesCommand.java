@@ -6,8 +6,8 @@ import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
@@ -34,7 +34,7 @@ public final class RulesCommand extends CommandGroup {
     static final class ListAll extends RemoteCommand {
         @Override
         public Integer call() {
-            return show(send(RemoteRequest.get(Routes.RULES)), "rules", RulesCommand::table);
+            return show(send(Request.get(Routes.RULES)), "rules", RulesCommand::table);
         }
     }
 
@@ -48,7 +48,7 @@ public final class RulesCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            return show(send(RemoteRequest.get(path(name))), rule -> table(List.of(rule)));
+            return show(send(Request.get(path(name))), rule -> table(List.of(rule)));
         }
     }
 
@@ -65,7 +65,7 @@ public final class RulesCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            send(onlyIf(revision, RemoteRequest.delete(path(name))));
+            send(onlyIf(revision, Request.delete(path(name))));
             return show(
                     Json.createObjectBuilder().add("name", name).add("deleted", true),
                     () -> "rule " + name + " is deleted");
@@ -73,11 +73,11 @@ public final class RulesCommand extends CommandGroup {
     }
 
     static String path(String name) {
-        return Routes.RULES + "/" + RemoteRequest.segment(name);
+        return Routes.RULES + "/" + Request.encoded(name);
     }
 
     /** @param revision of the existing rule; 0 if there must be none, null for no condition */
-    static RemoteRequest onlyIf(@Nullable Long revision, RemoteRequest change) {
+    static Request onlyIf(@Nullable Long revision, Request change) {
         return revision != null && revision == 0 ? change.ifAbsent() : change.ifRevision(revision);
     }
 

@@ -2,9 +2,9 @@ package io.concord.cli.store;
 
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.ChangeCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -56,7 +56,7 @@ public final class DeleteCommand extends ChangeCommand {
 
     @Override
     public Integer call() {
-        var request = selecting(RemoteRequest.delete(namespace.entries())).ifRevision(revision);
+        var request = selecting(Request.delete(namespace.entries())).ifRevision(revision);
         var answer = send(options.on(request));
         var deleted = answer.headers().firstValueAsLong(Headers.DELETED);
         long count = deleted.isPresent()
@@ -65,7 +65,7 @@ public final class DeleteCommand extends ChangeCommand {
         return show(Json.createObjectBuilder().add(DELETED, count), () -> DELETED + " " + count);
     }
 
-    private RemoteRequest selecting(RemoteRequest request) {
+    private Request selecting(Request request) {
         if (target.key != null) {
             return request.with(QueryParameters.KEY, target.key);
         }

@@ -5,9 +5,9 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.RemoteAnswer;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class GetCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        var request = RemoteRequest.get(namespace.entries()).with(QueryParameters.KEY, key);
+        var request = Request.get(namespace.entries()).with(QueryParameters.KEY, key);
         var response = access().cluster().open(stale.on(request));
         if (isJson()) {
             print(described(response.headers(), read(response.body())));

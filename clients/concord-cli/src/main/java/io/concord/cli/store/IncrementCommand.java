@@ -2,9 +2,9 @@ package io.concord.cli.store;
 
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.ChangeCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ public final class IncrementCommand extends ChangeCommand {
 
     @Override
     public Integer call() {
-        var request = RemoteRequest.post(namespace.entries())
+        var request = Request.post(namespace.entries())
                 .with(QueryParameters.KEY, key)
                 .with(QueryParameters.OPERATION, "increment")
                 .with(QueryParameters.BY, by)

@@ -4,10 +4,10 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
+import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -50,8 +50,8 @@ public final class ListCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        var request = RemoteRequest.get(namespace.entries())
-                .header("Accept", "application/x-ndjson")
+        var request = Request.get(namespace.entries())
+                .withHeader("Accept", "application/x-ndjson")
                 .with(QueryParameters.PREFIX, prefix)
                 .with(QueryParameters.FROM, from)
                 .with(QueryParameters.TO, to);

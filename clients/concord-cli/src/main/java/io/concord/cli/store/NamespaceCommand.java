@@ -7,9 +7,9 @@ import io.concord.cli.console.Table;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteAnswer;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
@@ -39,16 +39,15 @@ public final class NamespaceCommand extends CommandGroup {
 
         String path() {
             return NamespaceOption.fitsPath(name)
-                    ? Routes.NAMESPACES + "/" + RemoteRequest.segment(name)
+                    ? Routes.NAMESPACES + "/" + Request.encoded(name)
                     : NamespaceOption.inQuery(Routes.NAMESPACES, name);
         }
 
         /** Returns the request that deletes all entries and keeps the namespace. */
-        RemoteRequest clearing() {
+        Request clearing() {
             return NamespaceOption.fitsPath(name)
-                    ? RemoteRequest.post(path() + "/clear")
-                    : RemoteRequest.delete(NamespaceOption.inQuery(Routes.KV, name))
-                            .with(QueryParameters.PREFIX, "");
+                    ? Request.post(path() + "/clear")
+                    : Request.delete(NamespaceOption.inQuery(Routes.KV, name)).with(QueryParameters.PREFIX, "");
         }
 
         /** Shows the answer, with words about the namespace. */
@@ -69,7 +68,7 @@ public final class NamespaceCommand extends CommandGroup {
         @Override
         public Integer call() {
             return show(
-                    send(stale.on(RemoteRequest.get(Routes.NAMESPACES))),
+                    send(stale.on(Request.get(Routes.NAMESPACES))),
                     "namespaces",
                     spaces -> new Table("NAMESPACE", "ENTRIES", "BYTES", "DEFAULT TTL", "MAX ENTRIES", "MAX BYTES")
                             .rows(spaces, "namespace", "entries", "bytes", "defaultTtl", "maxEntries", "maxBytes"));
@@ -117,7 +116,7 @@ public final class NamespaceCommand extends CommandGroup {
         @Override
         public Integer call() {
             var body = body();
-            var request = RemoteRequest.put(path());
+            var request = Request.put(path());
             request = body.isEmpty() ? request : request.json(body);
             var answer = send(mustBeNew ? request.ifAbsent() : request);
             var existing = body.isEmpty() ? "already exists" : "already existed; its limits were changed";
@@ -141,7 +140,7 @@ public final class NamespaceCommand extends CommandGroup {
         @Override
         public Integer call() {
             return showThat(
-                    send(RemoteRequest.delete(path())),
+                    send(Request.delete(path())),
                     answer -> answer.getBoolean("existed")
                             ? "is deleted, with " + deleted(answer) + " entries"
                             : "did not exist");

@@ -1,9 +1,9 @@
 package io.concord.cli.store;
 
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
@@ -36,7 +36,7 @@ final class NamespaceOption {
             return ofDefault;
         }
         return fitsPath(namespace)
-                ? Routes.NAMESPACES + "/" + RemoteRequest.segment(namespace) + suffix
+                ? Routes.NAMESPACES + "/" + Request.encoded(namespace) + suffix
                 : inQuery(ofDefault, namespace);
     }
 
@@ -47,6 +47,6 @@ final class NamespaceOption {
 
     /** Returns the path with the namespace as a query parameter. */
     static String inQuery(String path, String namespace) {
-        return path + "?" + QueryParameters.NAMESPACE + "=" + RemoteRequest.segment(namespace);
+        return path + "?" + QueryParameters.NAMESPACE + "=" + Request.encoded(namespace);
     }
 }

@@ -5,14 +5,13 @@ import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.flags.PlainPut;
 import io.concord.cli.remote.ChangeCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,11 +104,11 @@ public final class PutCommand extends ChangeCommand {
     @Override
     public Integer call() {
         var bytes = value();
-        var request = RemoteRequest.put(namespace.entries())
+        var request = Request.put(namespace.entries())
                 .with(QueryParameters.KEY, key)
                 .with(QueryParameters.TTL, ttl)
                 .with(QueryParameters.LEASE, lease)
-                .content(typeOf(bytes), BodyPublishers.ofByteArray(bytes));
+                .withBody(typeOf(bytes), bytes);
         for (var tag : tags) {
             request = request.with(QueryParameters.TAG, tag);
         }

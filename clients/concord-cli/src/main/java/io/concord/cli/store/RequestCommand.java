@@ -3,10 +3,10 @@ package io.concord.cli.store;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -34,7 +34,7 @@ public final class RequestCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        var request = RemoteRequest.get(Routes.REQUESTS).with(QueryParameters.ID, WriteOptions.checked(id));
+        var request = Request.get(Routes.REQUESTS).with(QueryParameters.ID, WriteOptions.checked(id));
         var answer = send(request);
         var outcome = answer.json().getJsonObject("outcome");
         boolean isRefused = outcome.getString("type").equals(REFUSED);

@@ -1,7 +1,7 @@
 package io.concord.cli.store;
 
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.QueryParameters;
+import io.concord.transport.Request;
 import picocli.CommandLine.Option;
 
 /** The option for reads that are answered even if there is no leader, for {@code @Mixin}. */
@@ -11,7 +11,7 @@ final class StaleOption {
             description = "Read from the node that is asked, also without a leader. The result can be old.")
     private boolean stale;
 
-    RemoteRequest on(RemoteRequest request) {
+    Request on(Request request) {
         return stale ? request.with(QueryParameters.CONSISTENCY, "stale") : request;
     }
 }

@@ -4,10 +4,10 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.ChangeCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.format.SavedText;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +50,7 @@ public final class TransactionCommand extends ChangeCommand {
 
     @Override
     public Integer call() {
-        var request = options.on(RemoteRequest.post(Routes.TRANSACTIONS)).json(text());
+        var request = options.on(Request.post(Routes.TRANSACTIONS)).json(text());
         print(send(dryRun ? request.with(QueryParameters.DRY_RUN, true) : request)
                 .text());
         return ExitCodes.OK;

@@ -6,10 +6,10 @@ import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.EventReader;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
+import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -134,14 +134,14 @@ public final class WatchCommand extends RemoteCommand {
         }
     }
 
-    private RemoteRequest request() {
-        var request = RemoteRequest.get(namespace.watch())
-                .header("Accept", EventReader.CONTENT_TYPE)
+    private Request request() {
+        var request = Request.get(namespace.watch())
+                .withHeader("Accept", EventReader.CONTENT_TYPE)
                 .with(QueryParameters.PREFIX, prefix)
                 .with(QueryParameters.KEY, key)
                 .with(QueryParameters.TYPES, types);
         return lastId.isPresent()
-                ? request.header(Headers.LAST_EVENT_ID, lastId.get())
+                ? request.withHeader(Headers.LAST_EVENT_ID, lastId.get())
                 : request.with(QueryParameters.FROM_REVISION, fromRevision);
     }
 }

@@ -1,9 +1,9 @@
 package io.concord.cli.store;
 
 import io.concord.cli.console.CommandFailure;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.model.RequestId;
 import io.concord.core.protocol.Headers;
+import io.concord.transport.Request;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -26,9 +26,9 @@ final class WriteOptions {
     private @Nullable String fence;
 
     /** Returns the write with these options; without an id, the write keeps its own. */
-    RemoteRequest on(RemoteRequest request) {
+    Request on(Request request) {
         var named = id == null ? request : request.named(checked(id));
-        return fence == null ? named : named.header(Headers.FENCE, fence);
+        return fence == null ? named : named.withHeader(Headers.FENCE, fence);
     }
 
     /** Returns the id if it has a valid form, and refuses it otherwise. */

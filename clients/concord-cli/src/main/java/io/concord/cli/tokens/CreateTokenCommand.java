@@ -3,9 +3,9 @@ package io.concord.cli.tokens;
 import io.concord.cli.remote.Access;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.cli.rules.GrantText;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ final class CreateTokenCommand extends ChangeCommand {
                 .add("grants", Json.createArrayBuilder(grants))
                 .add("lifetime", lifetime)
                 .build();
-        var answer = remote().send(RemoteRequest.post(Routes.TOKENS).json(body.toString()));
+        var answer = remote().send(Request.post(Routes.TOKENS).json(body.toString()));
         return show(answer, made -> {
             terminal()
                     .err()

@@ -6,8 +6,8 @@ import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,8 +72,7 @@ final class RevocationCommand extends CommandGroup {
             if (includingOwn) {
                 body.add("includingOwn", true);
             }
-            var request =
-                    RemoteRequest.post(Routes.REVOCATIONS).json(body.build().toString());
+            var request = Request.post(Routes.REVOCATIONS).json(body.build().toString());
             return show(send(request), revocation -> "revocation " + revocation.get("id") + " is in force");
         }
     }
@@ -83,7 +82,7 @@ final class RevocationCommand extends CommandGroup {
         @Override
         public Integer call() {
             return show(
-                    send(RemoteRequest.get(Routes.REVOCATIONS)),
+                    send(Request.get(Routes.REVOCATIONS)),
                     "revocations",
                     some -> new Table("ID", "ISSUER", "SUBJECT", "TOKEN", "ISSUED BEFORE", "FORGOTTEN")
                             .rows(some, "id", "issuer", "subject", "tokenId", "issuedBefore", "forgotten"));
@@ -102,7 +101,7 @@ final class RevocationCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            send(RemoteRequest.delete(Routes.REVOCATIONS + "/" + id));
+            send(Request.delete(Routes.REVOCATIONS + "/" + id));
             return show(
                     Json.createObjectBuilder().add("id", id).add("lifted", true),
                     () -> "revocation " + id + " is lifted");

@@ -7,10 +7,10 @@ import io.concord.cli.console.Table;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.cli.rules.GrantText;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public final class TokensCommand extends CommandGroup {
         public Integer call() {
             var cluster = access().cluster();
             for (var id : ids) {
-                cluster.send(RemoteRequest.delete(Routes.TOKENS + "/" + RemoteRequest.segment(id)));
+                cluster.send(Request.delete(Routes.TOKENS + "/" + Request.encoded(id)));
                 if (isJson()) {
                     print(Json.createObjectBuilder()
                             .add("id", id)
@@ -75,7 +75,7 @@ public final class TokensCommand extends CommandGroup {
     static final class RotateKeys extends ChangeCommand {
         @Override
         public Integer call() {
-            return show(send(RemoteRequest.post(Routes.TOKEN_KEYS)), key -> key.getString("id"));
+            return show(send(Request.post(Routes.TOKEN_KEYS)), key -> key.getString("id"));
         }
     }
 
@@ -91,7 +91,7 @@ public final class TokensCommand extends CommandGroup {
         /** Reads all pages. */
         private static List<JsonObject> all(RemoteCluster cluster) {
             var all = new ArrayList<JsonObject>();
-            var request = RemoteRequest.get(Routes.TOKENS).with(QueryParameters.LIMIT, 1000);
+            var request = Request.get(Routes.TOKENS).with(QueryParameters.LIMIT, 1000);
             for (var next = request; next != null; ) {
                 var page = cluster.send(next).json();
                 all.addAll(JsonValues.objects(page, "tokens"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.transport.Request;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpTimeoutException;
@@ -67,8 +68,8 @@ class FailoverTest {
     void an_endpoint_that_never_answers_leaves_time_for_the_others() throws IOException {
         var cluster = cluster(endpoints.silent(), endpoints.silent(), endpoints.answering(200, "bytes"));
 
-        assertThat(cluster.send(RemoteRequest.get("/v1/x")).text()).isEqualTo("bytes");
-        try (var body = cluster.open(RemoteRequest.get("/v1/x")).body()) {
+        assertThat(cluster.send(Request.get("/v1/x")).text()).isEqualTo("bytes");
+        try (var body = cluster.open(Request.get("/v1/x")).body()) {
             assertThat(body.readAllBytes()).asString(StandardCharsets.UTF_8).isEqualTo("bytes");
         }
     }
@@ -78,7 +79,7 @@ class FailoverTest {
     void the_next_endpoint_is_asked_if_one_refuses_a_valid_token() {
         var cluster = cluster(endpoints.answering(401, UNAUTHORIZED), endpoints.answering(200, "bytes"));
 
-        assertThat(cluster.send(RemoteRequest.get("/v1/x")).text()).isEqualTo("bytes");
+        assertThat(cluster.send(Request.get("/v1/x")).text()).isEqualTo("bytes");
     }
 
     /** The others may have an election or be starting. */
@@ -91,10 +92,9 @@ class FailoverTest {
         });
         var wrong = endpoints.answering(401, UNAUTHORIZED);
 
-        assertThat(cluster(elected, wrong).send(RemoteRequest.get("/v1/x")).text())
-                .isEqualTo("bytes");
+        assertThat(cluster(elected, wrong).send(Request.get("/v1/x")).text()).isEqualTo("bytes");
         assertThatThrownBy(() ->
-                        hopeless(wrong, endpoints.answering(503, UNAVAILABLE)).send(RemoteRequest.get("/v1/x")))
+                        hopeless(wrong, endpoints.answering(503, UNAVAILABLE)).send(Request.get("/v1/x")))
                 .isInstanceOfSatisfying(
                         CommandFailure.class,
                         failure -> assertThat(failure.exitCode()).isEqualTo(ExitCodes.UNAVAILABLE))
@@ -109,7 +109,18 @@ class FailoverTest {
                 FakeEndpoints.nobody(),
                 endpoints.answering(401, UNAUTHORIZED));
 
-        assertThat(exitCode(() -> asked.send(RemoteRequest.get("/v1/x")))).isEqualTo(ExitCodes.REFUSED);
+        assertThat(exitCode(() -> asked.send(Request.get("/v1/x")))).isEqualTo(ExitCodes.REFUSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void a_token_that_most_endpoints_refuse_is_refused_although_another_never_answers(int place) {
+        var all = new ArrayList<>(
+                List.of(endpoints.answering(401, UNAUTHORIZED), endpoints.answering(401, UNAUTHORIZED)));
+        all.add(place, endpoints.silent());
+
+        assertThat(exitCode(() -> cluster(all.toArray(URI[]::new)).send(Request.get("/v1/x"))))
+                .isEqualTo(ExitCodes.REFUSED);
     }
 
     @Test
@@ -117,7 +128,7 @@ class FailoverTest {
         var refusing = endpoints.answering(401, UNAUTHORIZED);
 
         assertThatThrownBy(
-                        () -> cluster(Duration.ofMinutes(5), refusing, refusing).send(RemoteRequest.get("/v1/x")))
+                        () -> cluster(Duration.ofMinutes(5), refusing, refusing).send(Request.get("/v1/x")))
                 .isInstanceOfSatisfying(
                         CommandFailure.class,
                         failure -> assertThat(failure.exitCode()).isEqualTo(ExitCodes.REFUSED))
@@ -130,9 +141,7 @@ class FailoverTest {
         var node = endpoints.open(exchange -> FakeEndpoints.answer(
                 exchange, elections.getAndDecrement() > 0 ? 503 : 200, elections.get() >= 0 ? UNAVAILABLE : "{}"));
 
-        assertThat(cluster(node, endpoints.silent())
-                        .send(RemoteRequest.get("/v1/x"))
-                        .endpoint())
+        assertThat(cluster(node, endpoints.silent()).send(Request.get("/v1/x")).endpoint())
                 .isEqualTo(node);
     }
 
@@ -140,9 +149,9 @@ class FailoverTest {
     void without_any_answer_a_read_is_unavailable_and_a_write_is_indeterminate() {
         var cluster = cluster(Duration.ofMillis(300), endpoints.silent(), endpoints.silent());
 
-        assertThat(exitCode(() -> cluster.open(RemoteRequest.get("/v1/x")))).isEqualTo(ExitCodes.UNAVAILABLE);
-        assertThat(exitCode(() -> cluster.send(RemoteRequest.get("/v1/x")))).isEqualTo(ExitCodes.UNAVAILABLE);
-        assertThat(exitCode(() -> cluster.send(RemoteRequest.put("/v1/x")))).isEqualTo(ExitCodes.INDETERMINATE);
+        assertThat(exitCode(() -> cluster.open(Request.get("/v1/x")))).isEqualTo(ExitCodes.UNAVAILABLE);
+        assertThat(exitCode(() -> cluster.send(Request.get("/v1/x")))).isEqualTo(ExitCodes.UNAVAILABLE);
+        assertThat(exitCode(() -> cluster.send(Request.put("/v1/x")))).isEqualTo(ExitCodes.INDETERMINATE);
     }
 
     @Test
@@ -151,9 +160,9 @@ class FailoverTest {
                 new Access(List.of(stalling()), Optional.empty(), Optional.empty(), Duration.ofSeconds(2)),
                 Duration.ofMillis(100));
 
-        assertThat(exitCode(() -> hopeless(stalling()).send(RemoteRequest.get("/v1/x"))))
+        assertThat(exitCode(() -> hopeless(stalling()).send(Request.get("/v1/x"))))
                 .isEqualTo(ExitCodes.UNAVAILABLE);
-        try (var body = impatient.open(RemoteRequest.get("/v1/x")).body()) {
+        try (var body = impatient.open(Request.get("/v1/x")).body()) {
             assertThatThrownBy(body::readAllBytes)
                     .isInstanceOf(HttpTimeoutException.class)
                     .hasMessageContaining("no data");
@@ -166,10 +175,10 @@ class FailoverTest {
         var second = endpoints.answering(200, "second");
         var cluster = cluster(first, second);
 
-        assertThat(cluster.openAfter(first.resolve("/v1/x"), RemoteRequest.get("/v1/x"))
+        assertThat(cluster.openAfter(first.resolve("/v1/x"), Request.get("/v1/x"))
                         .uri())
                 .hasPort(second.getPort());
-        assertThat(cluster.openAfter(second.resolve("/v1/x"), RemoteRequest.get("/v1/x"))
+        assertThat(cluster.openAfter(second.resolve("/v1/x"), Request.get("/v1/x"))
                         .uri())
                 .hasPort(first.getPort());
     }
@@ -178,7 +187,7 @@ class FailoverTest {
     @ValueSource(ints = {301, 404, 502, 503})
     void the_next_endpoint_is_asked_after_an_answer_that_is_not_from_concord(int status) {
         var answer = cluster(endpoints.answering(status, "<html>"), endpoints.answering(200, "{}"))
-                .send(RemoteRequest.put("/v1/x"));
+                .send(Request.put("/v1/x"));
 
         assertThat(answer.text()).isEqualTo("{}");
     }
@@ -190,18 +199,17 @@ class FailoverTest {
         var page = page(type, false);
 
         assertThat(cluster(page, endpoints.answering(200, "{}"))
-                        .send(RemoteRequest.put("/v1/x"))
+                        .send(Request.put("/v1/x"))
                         .text())
                 .isEqualTo("{}");
-        assertThat(exitCode(() -> cluster(Duration.ofMillis(300), page).open(RemoteRequest.get("/v1/x"))))
+        assertThat(exitCode(() -> cluster(Duration.ofMillis(300), page).open(Request.get("/v1/x"))))
                 .isEqualTo(ExitCodes.UNAVAILABLE);
-        assertThat(cluster(page(type, true)).send(RemoteRequest.get("/v1/x")).text())
-                .isEqualTo("<html>");
+        assertThat(cluster(page(type, true)).send(Request.get("/v1/x")).text()).isEqualTo("<html>");
     }
 
     @Test
     void a_stream_of_events_is_a_success() {
-        assertThat(cluster(page("text/event-stream", false)).open(RemoteRequest.get("/v1/watch")))
+        assertThat(cluster(page("text/event-stream", false)).open(Request.get("/v1/watch")))
                 .isNotNull();
     }
 
@@ -227,7 +235,7 @@ class FailoverTest {
             FakeEndpoints.answer(exchange, status, "<html>");
         });
 
-        assertThatThrownBy(() -> cluster(Duration.ofMinutes(5), proxy, proxy).send(RemoteRequest.put("/v1/x")))
+        assertThatThrownBy(() -> cluster(Duration.ofMinutes(5), proxy, proxy).send(Request.put("/v1/x")))
                 .isInstanceOfSatisfying(
                         CommandFailure.class,
                         failure -> assertThat(failure.exitCode()).isEqualTo(ExitCodes.REFUSED))
@@ -243,7 +251,7 @@ class FailoverTest {
             FakeEndpoints.answer(exchange, asked.size() == 1 ? 429 : 200, asked.size() == 1 ? TOO_MANY : "{}");
         });
 
-        cluster(Duration.ofMinutes(1), busy).send(RemoteRequest.get("/v1/x"));
+        cluster(Duration.ofMinutes(1), busy).send(Request.get("/v1/x"));
 
         assertThat(asked).hasSize(2);
         assertThat(Duration.ofNanos(asked.get(1) - asked.get(0))).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
@@ -254,9 +262,9 @@ class FailoverTest {
         var container = cluster(endpoints.answering(404, "<html>"));
         var proxy = hopeless(endpoints.answering(502, "<html>"));
 
-        assertThat(exitCode(() -> container.send(RemoteRequest.put("/v1/x")))).isEqualTo(ExitCodes.UNAVAILABLE);
-        assertThat(exitCode(() -> proxy.send(RemoteRequest.put("/v1/x")))).isEqualTo(ExitCodes.INDETERMINATE);
-        assertThat(exitCode(() -> proxy.send(RemoteRequest.get("/v1/x")))).isEqualTo(ExitCodes.UNAVAILABLE);
+        assertThat(exitCode(() -> container.send(Request.put("/v1/x")))).isEqualTo(ExitCodes.UNAVAILABLE);
+        assertThat(exitCode(() -> proxy.send(Request.put("/v1/x")))).isEqualTo(ExitCodes.INDETERMINATE);
+        assertThat(exitCode(() -> proxy.send(Request.get("/v1/x")))).isEqualTo(ExitCodes.UNAVAILABLE);
     }
 
     @Test
@@ -265,8 +273,7 @@ class FailoverTest {
         var lost = endpoints.open(exchange -> heard.incrementAndGet());
         var cluster = cluster(endpoints.answering(503, UNAVAILABLE), lost);
 
-        assertThat(exitCode(() -> cluster.send(RemoteRequest.post("/v1/x").unnamed())))
-                .isEqualTo(ExitCodes.INDETERMINATE);
+        assertThat(exitCode(() -> cluster.sendUnnamed(Request.post("/v1/x")))).isEqualTo(ExitCodes.INDETERMINATE);
         assertThat(heard).hasValue(1);
     }
 
@@ -278,9 +285,7 @@ class FailoverTest {
             FakeEndpoints.answer(exchange, ids.size() == 1 ? 504 : 200, ids.size() == 1 ? TIMEOUT : "{}");
         });
 
-        assertThat(cluster(node)
-                        .send(RemoteRequest.post("/v1/x").named("jobs-7"))
-                        .text())
+        assertThat(cluster(node).send(Request.post("/v1/x").named("jobs-7")).text())
                 .isEqualTo("{}");
 
         assertThat(ids).containsExactly("jobs-7", "jobs-7");
@@ -290,7 +295,7 @@ class FailoverTest {
     void the_message_about_an_unknown_outcome_contains_the_request_id() {
         var cluster = hopeless(endpoints.answering(504, TIMEOUT));
 
-        assertThatThrownBy(() -> cluster.send(RemoteRequest.post("/v1/x").named("jobs-7")))
+        assertThatThrownBy(() -> cluster.send(Request.post("/v1/x").named("jobs-7")))
                 .hasMessageContaining("the request may have been carried out; its request id is jobs-7")
                 .hasMessageContaining("no majority has it yet")
                 .asInstanceOf(InstanceOfAssertFactories.type(CommandFailure.class))
@@ -306,12 +311,36 @@ class FailoverTest {
             FakeEndpoints.answer(exchange, first ? 504 : 403, first ? TIMEOUT : FORBIDDEN);
         });
 
-        assertThatThrownBy(() -> cluster(node).send(RemoteRequest.post("/v1/x").named("jobs-7")))
+        assertThatThrownBy(() -> cluster(node).send(Request.post("/v1/x").named("jobs-7")))
                 .hasMessageContaining("an earlier attempt may have been carried out; its request id is jobs-7")
                 .hasMessageContaining("no rule lets 'ci'")
                 .asInstanceOf(InstanceOfAssertFactories.type(CommandFailure.class))
                 .extracting(CommandFailure::exitCode)
                 .isEqualTo(ExitCodes.INDETERMINATE);
+    }
+
+    @Test
+    void an_interrupted_write_is_indeterminate() {
+        var caller = Thread.currentThread();
+        var cluster = cluster(Duration.ofMinutes(5), endpoints.open(exchange -> caller.interrupt()));
+
+        var failure = catchThrowableOfType(
+                CommandFailure.class, () -> cluster.send(Request.put("/v1/x").named("jobs-7")));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(failure.exitCode()).isEqualTo(ExitCodes.INDETERMINATE);
+        assertThat(failure).hasMessageContainingAll("interrupted", "jobs-7");
+    }
+
+    @Test
+    void a_request_fails_at_once_if_retry_after_is_beyond_the_timeout() {
+        var busy = endpoints.open(exchange -> {
+            exchange.getResponseHeaders().add("Retry-After", "7200");
+            FakeEndpoints.answer(exchange, 429, TOO_MANY);
+        });
+
+        assertThat(exitCode(() -> cluster(Duration.ofHours(1), busy).send(Request.put("/v1/x"))))
+                .isEqualTo(ExitCodes.UNAVAILABLE);
     }
 
     private static int exitCode(ThrowingCallable asked) {

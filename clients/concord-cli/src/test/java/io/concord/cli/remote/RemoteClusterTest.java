@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.dev.keys.TestCertificates;
+import io.concord.transport.Request;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.Charset;
@@ -73,7 +74,7 @@ class RemoteClusterTest {
         var good = answering(200, "{\"a\":1}");
 
         var answer = cluster(FakeEndpoints.nobody(), answering(503, UNAVAILABLE), good)
-                .send(RemoteRequest.get("/v1/x").with("q", "a b&c"));
+                .send(Request.get("/v1/x").with("q", "a b&c"));
 
         assertThat(answer.endpoint()).isEqualTo(good);
         assertThat(answer.json().asJsonObject().getInt("a")).isOne();
@@ -91,7 +92,7 @@ class RemoteClusterTest {
         var node = endpoints.open(authority.client("CN=n1"), exchange -> FakeEndpoints.answer(exchange, 200, "{}"));
         var access = new Access(List.of(node), Optional.empty(), Optional.of(file), Duration.ofMinutes(1));
 
-        var answer = new RemoteCluster(access).send(RemoteRequest.get("/v1/x"));
+        var answer = new RemoteCluster(access).send(Request.get("/v1/x"));
 
         assertThat(answer.endpoint()).isEqualTo(node);
     }
@@ -100,7 +101,7 @@ class RemoteClusterTest {
     void a_write_is_repeated_with_the_same_request_id_and_body() throws IOException {
         var lost = server(HttpExchange::close);
 
-        cluster(lost, answering(200, "{}")).send(RemoteRequest.put("/v1/x").json("{\"b\":2}"));
+        cluster(lost, answering(200, "{}")).send(Request.put("/v1/x").json("{\"b\":2}"));
 
         assertThat(heard).hasSizeGreaterThanOrEqualTo(2);
         assertThat(heard.stream().distinct()).hasSize(1).allMatch(line -> line.endsWith("{\"b\":2}"));
@@ -110,7 +111,7 @@ class RemoteClusterTest {
     @Test
     void a_write_without_an_answer_is_indeterminate() throws IOException {
         var cluster = hopeless(server(HttpExchange::close));
-        var request = RemoteRequest.post("/v1/x");
+        var request = Request.post("/v1/x");
 
         assertThatThrownBy(() -> cluster.send(request))
                 .hasMessageContaining("the request may have been carried out")
@@ -123,7 +124,7 @@ class RemoteClusterTest {
     void a_refusal_is_not_repeated_and_its_message_is_one_line() throws IOException {
         var cluster = cluster(answering(403, FORBIDDEN), answering(200, "{}"));
 
-        assertThatThrownBy(() -> cluster.send(RemoteRequest.get("/v1/x")))
+        assertThatThrownBy(() -> cluster.send(Request.get("/v1/x")))
                 .hasMessage("the token of 'bob' has no group\\u{a}for this (forbidden, 403)")
                 .asInstanceOf(InstanceOfAssertFactories.type(CommandFailure.class))
                 .extracting(CommandFailure::exitCode)
@@ -136,7 +137,7 @@ class RemoteClusterTest {
         var cluster = cluster(
                 answering(404, "{\"code\":\"not-found\",\"effect\":\"refused\",\"detail\":\"there is no entry 'k'\"}"));
 
-        assertThatThrownBy(() -> cluster.send(RemoteRequest.get("/v1/x")))
+        assertThatThrownBy(() -> cluster.send(Request.get("/v1/x")))
                 .asInstanceOf(InstanceOfAssertFactories.type(CommandFailure.class))
                 .extracting(CommandFailure::exitCode)
                 .isEqualTo(ExitCodes.NOT_FOUND);
@@ -148,7 +149,7 @@ class RemoteClusterTest {
         var second = answering(503, UNAVAILABLE);
         var cluster = cluster(first, second);
 
-        assertThatThrownBy(() -> cluster.send(RemoteRequest.post("/v1/x")))
+        assertThatThrownBy(() -> cluster.send(Request.post("/v1/x")))
                 .hasMessageContaining(first + ": no server listens at this address")
                 .hasMessageContaining(second + ": the cluster has no leader")
                 .hasMessageContaining("nothing has happened")
@@ -162,8 +163,8 @@ class RemoteClusterTest {
         var page = cluster(answering(200, "<html>"));
         var refused = hopeless(answering(401, "<html>"));
 
-        assertThatThrownBy(() -> page.send(RemoteRequest.get("/v1/x")).json()).hasMessageContaining("right address");
-        assertThatThrownBy(() -> refused.send(RemoteRequest.get("/v1/x")))
+        assertThatThrownBy(() -> page.send(Request.get("/v1/x")).json()).hasMessageContaining("right address");
+        assertThatThrownBy(() -> refused.send(Request.get("/v1/x")))
                 .hasMessageContaining("a proxy requires its own credentials");
     }
 
@@ -172,8 +173,8 @@ class RemoteClusterTest {
         var dead = answering(503, UNAVAILABLE);
         var cluster = cluster(dead, answering(200, "{}"));
 
-        cluster.send(RemoteRequest.get("/v1/a"));
-        cluster.send(RemoteRequest.get("/v1/b"));
+        cluster.send(Request.get("/v1/a"));
+        cluster.send(Request.get("/v1/b"));
 
         assertThat(heard).filteredOn(request -> request.startsWith("GET /v1/a")).hasSize(2);
         assertThat(heard).filteredOn(request -> request.startsWith("GET /v1/b")).hasSize(1);
@@ -184,23 +185,21 @@ class RemoteClusterTest {
         var busy = answering(503, UNAVAILABLE);
         var cluster = cluster(busy);
 
-        assertThatThrownBy(() -> cluster.sendOnce(busy, RemoteRequest.get("/v1/x")))
+        assertThatThrownBy(() -> cluster.sendOnce(busy, Request.get("/v1/x")))
                 .hasMessage("the cluster has no leader (cluster-not-ready, 503)");
         assertThat(heard).hasSize(1);
-        assertThatThrownBy(() -> cluster.sendOnce(FakeEndpoints.nobody(), RemoteRequest.get("/v1/x")))
+        assertThatThrownBy(() -> cluster.sendOnce(FakeEndpoints.nobody(), Request.get("/v1/x")))
                 .hasMessage("no server listens at this address");
-        assertThatThrownBy(
-                        () -> cluster.sendOnce(URI.create("http://no-such-host.invalid"), RemoteRequest.get("/v1/x")))
+        assertThatThrownBy(() -> cluster.sendOnce(URI.create("http://no-such-host.invalid"), Request.get("/v1/x")))
                 .hasMessage("its host name cannot be resolved");
-        assertThat(cluster.sendOnce(answering(200, "{}"), RemoteRequest.get("/v1/x"))
-                        .text())
+        assertThat(cluster.sendOnce(answering(200, "{}"), Request.get("/v1/x")).text())
                 .isEqualTo("{}");
     }
 
     @Test
     void a_response_can_be_streamed() throws IOException {
         try (var body = cluster(answering(503, UNAVAILABLE), answering(200, "bytes"))
-                .open(RemoteRequest.get("/v1/x"))
+                .open(Request.get("/v1/x"))
                 .body()) {
             assertThat(body.readAllBytes()).asString(StandardCharsets.UTF_8).isEqualTo("bytes");
         }

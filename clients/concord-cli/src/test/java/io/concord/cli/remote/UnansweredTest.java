@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.dev.keys.TestCertificates;
+import io.concord.transport.Request;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -30,10 +31,10 @@ class UnansweredTest {
             var node = endpoints.open(stranger, exchange -> FakeEndpoints.answer(exchange, 200, "{}"));
             var cluster = cluster(node);
             // The first TLS connection of a JVM may take longer than the timeout of the cluster.
-            assertThatThrownBy(() -> cluster.sendOnce(node, RemoteRequest.get("/v1/x"), Duration.ofMinutes(1)))
+            assertThatThrownBy(() -> cluster.sendOnce(node, Request.get("/v1/x"), Duration.ofMinutes(1)))
                     .hasMessageContaining("is not trusted by this client");
 
-            assertThatThrownBy(() -> cluster.send(RemoteRequest.put("/v1/x")))
+            assertThatThrownBy(() -> cluster.send(Request.put("/v1/x")))
                     .hasMessageContainingAll("certificate", "is not trusted by this client", "--ca-file")
                     .asInstanceOf(InstanceOfAssertFactories.type(CommandFailure.class))
                     .extracting(CommandFailure::exitCode)
@@ -48,7 +49,7 @@ class UnansweredTest {
             plain.start();
             var cluster = cluster(URI.create("https://127.0.0.1:" + socket.getLocalPort()));
 
-            assertThatThrownBy(() -> cluster.send(RemoteRequest.put("/v1/x")))
+            assertThatThrownBy(() -> cluster.send(Request.put("/v1/x")))
                     .hasMessageContaining("it does not use TLS")
                     .asInstanceOf(InstanceOfAssertFactories.type(CommandFailure.class))
                     .extracting(CommandFailure::exitCode)
@@ -64,7 +65,7 @@ class UnansweredTest {
                     exchange -> FakeEndpoints.answer(exchange, 200, "{}"));
             var plain = URI.create("http://127.0.0.1:" + node.getPort());
 
-            assertThatThrownBy(() -> cluster(plain).send(RemoteRequest.put("/v1/x")))
+            assertThatThrownBy(() -> cluster(plain).send(Request.put("/v1/x")))
                     .hasMessageContaining("it requires TLS; use https://")
                     .asInstanceOf(InstanceOfAssertFactories.type(CommandFailure.class))
                     .extracting(CommandFailure::exitCode)

@@ -7,9 +7,9 @@ import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.remote.Access;
 import io.concord.cli.remote.RemoteCluster;
-import io.concord.cli.remote.RemoteRequest;
 import io.concord.cli.tokens.SecretProof;
 import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
 import jakarta.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,7 @@ record EmbeddedAdmin(ClusterLayout layout) {
     NodeHealth health(Duration timeout) {
         try {
             var status = cluster(timeout)
-                    .sendOnce(layout.endpoints().get(0), RemoteRequest.get(Routes.CLUSTER_STATUS))
+                    .sendOnce(layout.endpoints().get(0), Request.get(Routes.CLUSTER_STATUS))
                     .json()
                     .getString("status", "");
             return status.equals("ok")
@@ -47,7 +47,7 @@ record EmbeddedAdmin(ClusterLayout layout) {
                 .add("lifetime", validity.toString())
                 .build();
         try {
-            var request = RemoteRequest.post(Routes.TOKENS).json(body.toString());
+            var request = Request.post(Routes.TOKENS).json(body.toString());
             return cluster(TOKEN_TIMEOUT).send(request).json().getString("token");
         } catch (CommandFailure e) {
             // 'concord dev' has one exit code for all failures.

@@ -1,0 +1,224 @@
+package io.concord.transport;
+
+import io.concord.core.protocol.ErrorCode.Effect;
+import io.concord.core.protocol.client.ErrorAnswer;
+import io.concord.core.protocol.client.TransportFailure;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests as they are and waits for the HTTP response, for the command line. It fails over with {@link Requests}, but
+ * reads no settings, sends nothing on its own, and uses the JVM's proxy. Thread-safe. Its threads end when they are idle.
+ */
+public final class PlainConnection {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Longest time that the pauses of one round through the endpoints take. */
+    private static final long ROUND_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** Shortest time for a retry. A missing answer after less time would say nothing about the endpoint. */
+    private static final long SHARE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Time that the JDK's client gets to report its own timeout. */
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private static final long FOREVER_NANOS = Long.MAX_VALUE / 4;
+    private static final Answer SERVED = new Answer.Responded("");
+
+    private final ClientThreads threads = new ClientThreads();
+    private final Optional<String> token;
+    private final HttpClient http;
+
+    /** Why a request has no response. */
+    public enum Ending {
+        /** The last refusal is final. */
+        REFUSED,
+        /** The request must not be sent again. */
+        NOT_REPEATED,
+        TIMEOUT,
+        INTERRUPTED
+    }
+
+    /** Receives the failed attempts of one request, and makes the caller's exception. */
+    public interface Report {
+        void answered(URI endpoint, ErrorAnswer error);
+
+        void unanswered(URI endpoint, TransportFailure kind, Throwable failure);
+
+        RuntimeException failure(Ending ending, Effect effect);
+    }
+
+    /**
+     * Where and for how long a request is tried.
+     *
+     * @param endpoints tried in this order, again and again
+     * @param timeout for all attempts; a streamed body may take longer
+     * @param once whether the first attempt is the only one
+     */
+    public record Plan(List<URI> endpoints, Duration timeout, boolean once) {}
+
+    /** @param tls empty for the JDK's default */
+    public PlainConnection(Optional<String> token, Optional<SSLContext> tls) {
+        this.token = token;
+        this.http = HttpExchange.builder(CONNECT_TIMEOUT, tls).build();
+    }
+
+    /** Returns the first successful response, or throws the failure of the report. */
+    public HttpResponse<String> send(Request request, Plan plan, Report report) {
+        return new Call<>(request, plan, report, new Body<>(BodyHandlers.ofString(), "", false)).run();
+    }
+
+    /** Like {@link #send}, with a body that the caller must close. Reading it fails if no data arrives for {@code idleMax}. */
+    public HttpResponse<InputStream> open(Request request, Plan plan, Report report, Duration idleMax) {
+        BodyHandler<InputStream> handler = info -> BodySubscribers.mapping(
+                BodySubscribers.ofInputStream(),
+                body -> new IdleLimit(body, idleMax, threads.timer(), threads.callbacks()));
+        return new Call<>(request, plan, report, new Body<>(handler, InputStream.nullInputStream(), true)).run();
+    }
+
+    /** How the body of a success is read. {@code empty} replaces the body of an error. */
+    private record Body<T>(BodyHandler<T> handler, T empty, boolean isStreamed) {}
+
+    /**
+     * The attempts of one request, which follow one another. Each gets a share of the remaining time, so that an endpoint that
+     * never answers leaves time for the others.
+     */
+    private final class Call<T> implements Sender {
+        private final Request request;
+        private final Plan plan;
+        private final List<URI> uris;
+        private final Report report;
+        private final Body<T> body;
+        private final long endNanos;
+        private volatile CompletableFuture<HttpResponse<T>> attempt = new CompletableFuture<>();
+        private volatile @Nullable Ending ending;
+        private volatile int next;
+        private volatile boolean isFirstRound = true;
+        private volatile boolean anyAnswered;
+
+        Call(Request request, Plan plan, Report report, Body<T> body) {
+            this.request = request;
+            this.plan = plan;
+            this.uris = plan.endpoints().stream().distinct().toList();
+            this.report = report;
+            this.body = body;
+            this.endNanos = System.nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(plan.timeout()), FOREVER_NANOS);
+        }
+
+        HttpResponse<T> run() {
+            // Throws if a header is invalid, which no retry can change.
+            HttpExchange.request(uris.get(0), request, token);
+            var environment = threads.environment(this::failure);
+            var endpoints = new Endpoints(uris, 1, 0, System.nanoTime());
+            var failover = new Failover(endpoints, environment, ROUND_NANOS_MAX / uris.size(), ROUND_NANOS_MAX);
+            // No timeout ends an attempt from outside: only its own end tells whether the request was sent.
+            var requests = new Requests(failover, TokenSource.constant(token), this, environment, FOREVER_NANOS);
+            var served = requests.send(request);
+            try {
+                served.get();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                ending = Ending.INTERRUPTED;
+                requests.close();
+                giveUp(attempt);
+                throw served.handle((none, failure) -> failure instanceof RuntimeException known
+                                ? known
+                                : report.failure(Ending.INTERRUPTED, Effect.INDETERMINATE))
+                        .join();
+            } catch (ExecutionException e) {
+                throw (RuntimeException) Objects.requireNonNull(e.getCause());
+            }
+            return attempt.join();
+        }
+
+        private RuntimeException failure(Failure failure) {
+            var isLost = failure.effect() == Effect.INDETERMINATE && !request.isRepeatable();
+            return report.failure(
+                    Objects.requireNonNullElse(ending, isLost ? Ending.NOT_REPEATED : Ending.REFUSED),
+                    failure.effect());
+        }
+
+        @Override
+        public boolean hasTimeAfter(long pauseNanos) {
+            var hasTime = isFirstRound || (!plan.once() && shareNanos(next, pauseNanos) >= SHARE_NANOS_MIN);
+            if (!hasTime) {
+                ending = Ending.TIMEOUT;
+            }
+            return hasTime;
+        }
+
+        /** If an endpoint has answered, for example that it has no leader, the last one leaves time for another round. */
+        private long shareNanos(int place, long pauseNanos) {
+            int parts = uris.size() - place + (place > 0 && anyAnswered ? 1 : 0);
+            return (endNanos - System.nanoTime() - pauseNanos) / parts;
+        }
+
+        @Override
+        public CompletableFuture<Answer> send(
+                URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos) {
+            int place = uris.indexOf(endpoint);
+            anyAnswered = anyAnswered && place >= next && place > 0;
+            long limitNanos = Math.max(shareNanos(place, 0), TimeUnit.MILLISECONDS.toNanos(1));
+            next = (place + 1) % uris.size();
+            isFirstRound = isFirstRound && next > 0;
+            var builder = HttpExchange.request(endpoint, request, token);
+            if (!body.isStreamed()) {
+                // This limit tells whether there was a connection. From JDK 26 on, it also applies to the body.
+                builder.timeout(Duration.ofNanos(limitNanos));
+            }
+            var error = new CompletableFuture<ErrorAnswer>();
+            var sent = http.sendAsync(
+                    builder.build(),
+                    info -> AnswerReader.isSuccess(info)
+                            ? body.handler().apply(info)
+                            : BodySubscribers.mapping(BodySubscribers.ofByteArray(), bytes -> {
+                                error.complete(AnswerReader.error(info.statusCode(), info.headers(), bytes));
+                                return body.empty();
+                            }));
+            var answered = sent.copy();
+            attempt = answered;
+            var limit = threads.timer().after(limitNanos + GRACE_NANOS, () -> giveUp(answered));
+            return answered.handleAsync(
+                    (response, failure) -> {
+                        limit.run();
+                        sent.cancel(true);
+                        if (failure != null) {
+                            return unanswered(endpoint, failure);
+                        }
+                        return error.isDone() ? failed(endpoint, error.join()) : SERVED;
+                    },
+                    threads.callbacks());
+        }
+
+        private Answer failed(URI endpoint, ErrorAnswer error) {
+            anyAnswered = true;
+            report.answered(endpoint, error);
+            return AnswerReader.failed(error);
+        }
+
+        private Answer unanswered(URI endpoint, Throwable failure) {
+            var kind = TransportFailure.of(failure, endpoint);
+            report.unanswered(endpoint, kind, failure);
+            return Reasons.notServed(kind, failure, endpoint);
+        }
+    }
+
+    private static void giveUp(CompletableFuture<?> attempt) {
+        attempt.completeExceptionally(new HttpTimeoutException("no answer in time"));
+    }
+}
