@@ -1,6 +1,6 @@
 package io.concord.client;
 
-import io.concord.jcache.api.TokenSupplier;
+import io.concord.spi.TokenCallback;
 import io.concord.settings.ClientKey;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.HttpStoreConnection;
@@ -35,7 +35,7 @@ public final class ConcordBuilder {
 
     /** Sets a function that returns the token. The client calls it at first, and again when the cluster rejects the token. */
     public ConcordBuilder token(Supplier<String> supplier) {
-        return set(ClientKey.TOKEN_SUPPLIER, (TokenSupplier) supplier::get);
+        return set(ClientKey.TOKEN_SUPPLIER, (TokenCallback) supplier::get);
     }
 
     /** Sets the file with the certificates to trust, as PEM or as a key store. */

@@ -2,7 +2,7 @@ package io.concord.settings;
 
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.client.BearerToken;
-import io.concord.jcache.api.TokenSupplier;
+import io.concord.spi.TokenCallback;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -163,11 +163,11 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
     }
 
     private TokenOrigin supplied(SettingSources.Found found) {
-        if (found.value() instanceof TokenSupplier supplier) {
+        if (found.value() instanceof TokenCallback supplier) {
             return new TokenOrigin.Supplied(supplier);
         }
         try {
-            var type = Class.forName(found.value().toString(), true, loader).asSubclass(TokenSupplier.class);
+            var type = Class.forName(found.value().toString(), true, loader).asSubclass(TokenCallback.class);
             return new TokenOrigin.Supplied(type.getConstructor().newInstance());
         } catch (ReflectiveOperationException | ClassCastException | LinkageError e) {
             sources.report(found.place()

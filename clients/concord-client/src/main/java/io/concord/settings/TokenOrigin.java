@@ -1,6 +1,6 @@
 package io.concord.settings;
 
-import io.concord.jcache.api.TokenSupplier;
+import io.concord.spi.TokenCallback;
 import java.nio.file.Path;
 
 /** The source of the bearer token. Its text never shows the token. */
@@ -20,8 +20,8 @@ public sealed interface TokenOrigin {
     /** A file that holds the token. */
     record InFile(Path file) implements TokenOrigin {}
 
-    /** The application's {@link TokenSupplier}. */
-    record Supplied(TokenSupplier supplier) implements TokenOrigin {
+    /** The application's {@link TokenCallback}. */
+    record Supplied(TokenCallback supplier) implements TokenOrigin {
         @Override
         public String toString() {
             return "Supplied[" + supplier.getClass().getName() + "]";

@@ -1,6 +1,6 @@
 /**
- * The interfaces by which the client finds a store in its own JVM. Only {@code concord-embedded} of the same version implements
- * them; they are not for applications.
+ * The interfaces by which the lower layers of the client call code above them: an embedded store, or the supplier of a token.
+ * Applications do not use them directly, and they may change with each version.
  */
 @NullMarked
 package io.concord.spi;

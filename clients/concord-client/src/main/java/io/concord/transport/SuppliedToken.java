@@ -1,7 +1,7 @@
 package io.concord.transport;
 
 import io.concord.core.protocol.client.BearerToken;
-import io.concord.jcache.api.TokenSupplier;
+import io.concord.spi.TokenCallback;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A token from application code, which is called for the first request and again after a token was rejected. */
 final class SuppliedToken implements TokenSource {
-    private final TokenSupplier supplier;
+    private final TokenCallback supplier;
     private final Executor executor;
     private @Nullable CompletableFuture<Optional<String>> current;
 
-    SuppliedToken(TokenSupplier supplier, Executor executor) {
+    SuppliedToken(TokenCallback supplier, Executor executor) {
         this.supplier = supplier;
         this.executor = executor;
     }

@@ -64,6 +64,28 @@ class ClientArchitectureTest {
     }
 
     @Test
+    void only_the_provider_uses_its_own_packages() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.concord.jcache..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.concord.jcache..")
+                .check(CLIENT);
+    }
+
+    @Test
+    void transport_and_settings_do_not_use_the_client() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.concord.transport..", "io.concord.settings..", "io.concord.spi..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.concord.client..")
+                .check(CLIENT);
+    }
+
+    @Test
     void packages_have_no_cycles() {
         slices().matching("io.concord.(**)").should().beFreeOfCycles().check(CLIENT);
     }
