@@ -1,5 +1,6 @@
 package io.concord.client;
 
+import io.concord.client.internal.call.Json;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,7 +35,7 @@ public final class Committed {
      * @throws IllegalArgumentException if no step that was carried out reads this key
      */
     public Optional<Entry<String>> entry(String key) {
-        return outcome(key, "exists").find("entry").map(Entry::of);
+        return outcome(key, "exists").find("entry").map(json -> new Entry<>(json.entry(), Codec.TEXT));
     }
 
     /**
@@ -44,11 +45,6 @@ public final class Committed {
      */
     public long number(String key) {
         return outcome(key, "value").get("value").number();
-    }
-
-    /** Returns the outcome of the step at this position, from 0. */
-    Json outcome(int step) {
-        return outcomes.get(step);
     }
 
     /** Returns the outcome of a step of this key, which has this member. */

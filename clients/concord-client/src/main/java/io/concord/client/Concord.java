@@ -1,5 +1,6 @@
 package io.concord.client;
 
+import io.concord.client.internal.call.Waiting;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 

@@ -1,9 +1,9 @@
 package io.concord.client;
 
+import io.concord.client.internal.ConcordClient;
 import io.concord.spi.TokenCallback;
 import io.concord.settings.ClientKey;
 import io.concord.settings.ClientSettings;
-import io.concord.transport.HttpStoreConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Properties;
@@ -68,9 +68,6 @@ public final class ConcordBuilder {
         var context = Thread.currentThread().getContextClassLoader();
         var loader = context == null ? ConcordBuilder.class.getClassLoader() : context;
         var settings = ClientSettings.read(ClientSettings.DEFAULT_URI, properties, loader);
-        var connection = HttpStoreConnection.open(settings, ConcordException::of);
-        var client = new ConcordClient(connection, settings.transport().timeout());
-        connection.attach(client);
-        return client;
+        return ConcordClient.connect(settings, new PackageAccess());
     }
 }

@@ -1,6 +1,5 @@
 package io.concord.client;
 
-import io.concord.transport.ClusterState;
 
 /**
  * Whether the cluster serves a client; see {@link Concord#onConnectionState}. The state does not say whether a lock or a lease is
@@ -20,14 +19,5 @@ public enum ConnectionState {
      * The cluster refuses the client's token, for example because it is expired or revoked. The client keeps asking its token file
      * or supplier for another one.
      */
-    TOKEN_REFUSED;
-
-    static ConnectionState of(ClusterState state) {
-        return switch (state) {
-            case UNKNOWN -> CONNECTING;
-            case SERVES -> CONNECTED;
-            case UNAVAILABLE -> UNAVAILABLE;
-            case REFUSES_TOKEN -> TOKEN_REFUSED;
-        };
-    }
+    TOKEN_REFUSED
 }

@@ -1,5 +1,6 @@
 package io.concord.client;
 
+import io.concord.client.internal.call.Waiting;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

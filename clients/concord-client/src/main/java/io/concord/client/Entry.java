@@ -1,9 +1,5 @@
 package io.concord.client;
 
-import io.concord.core.model.Author;
-import io.concord.core.model.Key;
-import io.concord.core.model.Lifetime;
-import io.concord.core.model.Value;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -17,29 +13,6 @@ public final class Entry<V> {
     Entry(io.concord.core.model.Entry stored, Codec<V> codec) {
         this.stored = stored;
         this.codec = codec;
-    }
-
-    /** Reads an entry from JSON (docs/http.md), which does not have the issuer of the author's token. */
-    static Entry<String> of(Json json) {
-        var contentType = json.get("contentType").text();
-        return new Entry<>(
-                new io.concord.core.model.Entry(
-                        new Key(json.get("key").text()),
-                        Value.of(json.storedBytes(), contentType),
-                        json.get("createRevision").number(),
-                        json.get("revision").number(),
-                        json.get("version").number(),
-                        new Author("", json.get("author").text()),
-                        Instant.parse(json.get("lastModified").text()).toEpochMilli(),
-                        json.find("expires")
-                                .map(time -> Lifetime.until(
-                                        Instant.parse(time.text()).toEpochMilli()))
-                                .orElse(Lifetime.FOREVER),
-                        io.concord.core.model.Tags.of(json.find("tags")
-                                .map(tags ->
-                                        tags.elements().stream().map(Json::text).toList())
-                                .orElse(List.of()))),
-                Codec.TEXT);
     }
 
     public String key() {

@@ -1,5 +1,6 @@
 package io.concord.client;
 
+
 /**
  * The leader of an election as others see it.
  *

@@ -1,5 +1,6 @@
 package io.concord.client;
 
+import io.concord.client.internal.call.Waiting;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

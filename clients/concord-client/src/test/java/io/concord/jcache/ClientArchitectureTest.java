@@ -1,6 +1,9 @@
 package io.concord.jcache;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -85,9 +88,23 @@ class ClientArchitectureTest {
                 .check(CLIENT);
     }
 
+    // Justification: Concord.connect and the default methods of the API must reach the implementation. The next test limits that.
     @Test
     void packages_have_no_cycles() {
-        slices().matching("io.concord.(**)").should().beFreeOfCycles().check(CLIENT);
+        slices().matching("io.concord.(**)").should().beFreeOfCycles()
+                .ignoreDependency(resideInAPackage("io.concord.client"), resideInAPackage("io.concord.client.internal.."))
+                .check(CLIENT);
+    }
+
+    @Test
+    void the_api_of_the_client_knows_only_five_internal_classes() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.concord.client", "io.concord.client.config")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.concord.client.internal..")
+                        .and(not(nameMatching(".*\\.(ConcordClient|ApiAccess|Waiting|Json|TimeToLive)"))))
+                .check(CLIENT);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.client.internal.call.Json;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.net.URI;

@@ -41,6 +41,11 @@ final class JavaApi {
 
     /** Packages and classes that are public only for Concord's other packages, or for {@link java.util.ServiceLoader}. */
     private static final Set<String> INTERNAL = Set.of(
+            "io.concord.client.internal",
+            "io.concord.client.internal.call",
+            "io.concord.client.internal.entries",
+            "io.concord.client.internal.locks",
+            "io.concord.client.internal.services",
             "io.concord.embedded.StoresOfThisJvm",
             "io.concord.embedded.bridge",
             "io.concord.embedded.node",

@@ -1,0 +1,29 @@
+package io.concord.client;
+
+import io.concord.client.internal.call.TimeToLive;
+import io.concord.client.internal.call.Json;
+import io.concord.client.internal.call.ApiAccess;
+import java.util.List;
+
+/** Lends the package-private members of this package to the implementation. */
+final class PackageAccess implements ApiAccess {
+    @Override
+    public <V> Entry<V> entry(io.concord.core.model.Entry stored, Codec<V> codec) {
+        return new Entry<>(stored, codec);
+    }
+
+    @Override
+    public Committed committed(long revision, boolean succeeded, List<String> keys, List<Json> outcomes) {
+        return new Committed(revision, succeeded, keys, outcomes);
+    }
+
+    @Override
+    public TimeToLive content(Ttl ttl) {
+        return ttl.content();
+    }
+
+    @Override
+    public io.concord.core.model.Tags content(Tags tags) {
+        return tags.stored();
+    }
+}

@@ -1,0 +1,151 @@
+package io.concord.client.internal;
+
+import io.concord.client.Codec;
+import io.concord.client.internal.call.Calls;
+import io.concord.client.Locks;
+import io.concord.client.Leases;
+import io.concord.client.internal.entries.StoredEntries;
+import io.concord.client.Semaphores;
+import io.concord.client.Elections;
+import io.concord.client.Entries;
+import io.concord.client.internal.call.Failures;
+import io.concord.client.Services;
+import io.concord.client.internal.call.Waiting;
+import io.concord.client.internal.locks.QueuedLocks;
+import io.concord.client.internal.locks.Coordinator;
+import io.concord.client.Concord;
+import io.concord.client.internal.locks.KeptLease;
+import io.concord.client.ConnectionState;
+import io.concord.client.Registration;
+import io.concord.client.internal.call.ApiAccess;
+import io.concord.client.internal.locks.HeldElections;
+import io.concord.client.internal.services.FoundServices;
+import io.concord.client.internal.locks.QueuedSemaphores;
+import io.concord.settings.ClientSettings;
+import io.concord.transport.ClusterState;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome;
+import io.concord.spi.EmbeddedLink;
+import io.concord.transport.HttpStoreConnection;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** A client with its connection, and with the leases, watches and registrations that it keeps alive. */
+public final class ConcordClient implements Concord, EmbeddedLink.Client {
+    private final Calls calls;
+    private final Coordinator coordinator;
+    private final Entries<String> entries;
+    private final QueuedLocks locks;
+    private final FoundServices services;
+
+    private ConcordClient(Calls calls) {
+        this.calls = calls;
+        this.coordinator = Coordinator.of(calls);
+        this.entries = new StoredEntries<>(calls, Namespace.DEFAULT, Codec.TEXT);
+        this.locks = QueuedLocks.of(calls, coordinator);
+        this.services = new FoundServices(calls, entries);
+    }
+
+    /** Connects. Does not wait for the cluster. */
+    public static Concord connect(ClientSettings settings, ApiAccess api) {
+        var connection = HttpStoreConnection.open(settings, Failures::exception);
+        var client = new ConcordClient(new Calls(connection, settings.transport().timeout(), api));
+        connection.attach(client);
+        return client;
+    }
+
+    @Override
+    public Entries<String> entries() {
+        return entries;
+    }
+
+    @Override
+    public Entries<String> namespace(String name) {
+        return new StoredEntries<>(calls, new Namespace(name), Codec.TEXT);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> createNamespaceAsync(String name) {
+        return calls.write(new DataOperation.CreateNamespace(new Namespace(name), Optional.empty(), false))
+                .thenApply(outcome -> ((DataOutcome.NamespaceReady) outcome).created());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> deleteNamespaceAsync(String name) {
+        return calls.write(new DataOperation.DestroyNamespace(new Namespace(name)))
+                .thenApply(outcome -> ((DataOutcome.NamespaceDestroyed) outcome).existed());
+    }
+
+    @Override
+    public Leases leases() {
+        return ttl -> KeptLease.grantToCaller(coordinator, ttl);
+    }
+
+    @Override
+    public Locks locks() {
+        return locks;
+    }
+
+    @Override
+    public Semaphores semaphores() {
+        return new QueuedSemaphores(locks);
+    }
+
+    @Override
+    public Elections elections() {
+        return new HeldElections(entries, locks);
+    }
+
+    @Override
+    public Services services() {
+        return services;
+    }
+
+    @Override
+    public Registration onConnectionState(Consumer<ConnectionState> listener) {
+        Objects.requireNonNull(listener, "listener");
+        var remove = calls.connection().onState(state -> listener.accept(stateOf(state)));
+        return calls.registrations().add(() -> {
+            remove.run();
+            return CompletableFuture.completedFuture(null);
+        });
+    }
+
+    private static ConnectionState stateOf(ClusterState state) {
+        return switch (state) {
+            case UNKNOWN -> ConnectionState.CONNECTING;
+            case SERVES -> ConnectionState.CONNECTED;
+            case UNAVAILABLE -> ConnectionState.UNAVAILABLE;
+            case REFUSES_TOKEN -> ConnectionState.TOKEN_REFUSED;
+        };
+    }
+
+    @Override
+    public void close() {
+        var stopped = coordinator.endTerms();
+        calls.registrations().close();
+        if (!coordinator.isInTerm()) {
+            Waiting.quietly(stopped, calls.timeout());
+        }
+        if (stopped.isDone()) {
+            disconnect();
+        } else {
+            // The lease must outlast the leader's work.
+            stopped.whenCompleteAsync((done, failure) -> disconnect(), calls.connection().callbacks());
+        }
+    }
+
+    private void disconnect() {
+        Waiting.quietly(coordinator.endLeases(), calls.timeout());
+        calls.connection().close();
+    }
+
+    @Override
+    public CompletableFuture<?> checkLeases(boolean mayAsk) {
+        return CompletableFuture.allOf(
+                coordinator.check(mayAsk), mayAsk ? services.renewAll() : CompletableFuture.completedFuture(null));
+    }
+}

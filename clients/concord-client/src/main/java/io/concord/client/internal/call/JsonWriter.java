@@ -1,0 +1,55 @@
+package io.concord.client.internal.call;
+
+import java.util.Map;
+
+/** Writes a JSON object, member by member. */
+public final class JsonWriter {
+    private final StringBuilder text = new StringBuilder("{");
+
+    /** Adds a member: a number, a truth value, an object, a list or a map of such values, or anything else as its text. */
+    public JsonWriter with(String name, Object value) {
+        text.append(text.length() == 1 ? "" : ",");
+        quote(name);
+        text.append(':');
+        write(value);
+        return this;
+    }
+
+    @Override
+    public String toString() {
+        return text + "}";
+    }
+
+    private void write(Object value) {
+        if (value instanceof Number || value instanceof Boolean || value instanceof JsonWriter) {
+            text.append(value);
+        } else if (value instanceof Map<?, ?> map) {
+            var object = new JsonWriter();
+            map.forEach((name, member) -> object.with(name.toString(), member));
+            text.append(object);
+        } else if (value instanceof Iterable<?> list) {
+            var separator = "[";
+            for (var element : list) {
+                text.append(separator);
+                write(element);
+                separator = ",";
+            }
+            text.append(separator.equals("[") ? "[]" : "]");
+        } else {
+            quote(value.toString());
+        }
+    }
+
+    private void quote(String content) {
+        text.append('"');
+        for (int i = 0; i < content.length(); i++) {
+            char c = content.charAt(i);
+            if (c < ' ') {
+                text.append(String.format("\\u%04x", (int) c));
+            } else {
+                text.append(c == '"' || c == '\\' ? "\\" : "").append(c);
+            }
+        }
+        text.append('"');
+    }
+}
