@@ -15,6 +15,8 @@
   <properties>
     <!-- All packages that the classes use, except java.*. ClientJarIT checks the list. -->
     <bundle.imports>javax.cache;javax.cache.configuration;javax.cache.event;javax.cache.expiry;javax.cache.integration;javax.cache.management;javax.cache.processor;javax.cache.spi;version="[1.1,2)",javax.management;javax.net.ssl,jakarta.servlet;resolution:=optional</bundle.imports>
+    <!-- The jar with the classifier 'thin' only registers the provider. It fits beside concord-client on the module path. -->
+    <thin.classes>${project.build.directory}/thin-classes</thin.classes>
   </properties>
 
   <dependencies>
@@ -65,6 +67,45 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Sets the property with the path of the cache API. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>properties</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Maven compiles one module for each project. The second one needs the jar of concord-client, so it is compiled late. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>thin</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/javac</executable>
+              <arguments>
+                <argument>--release=${maven.compiler.release}</argument>
+                <argument>-Xlint:all</argument>
+                <argument>-Werror</argument>
+                <argument>--module-path=${io.concord:concord-client:jar}${path.separator}${javax.cache:cache-api:jar}</argument>
+                <argument>-d</argument>
+                <argument>${thin.classes}</argument>
+                <argument>src/thin/java/module-info.java</argument>
+                <argument>src/thin/java/io/concord/jcache/thin/Providers.java</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -79,7 +120,7 @@
               <Bundle-SymbolicName>io.concord.jcache</Bundle-SymbolicName>
               <Bundle-Name>${project.name}</Bundle-Name>
               <Bundle-Version>${parsedVersion.osgiVersion}</Bundle-Version>
-              <Export-Package>io.concord.client;version="${parsedVersion.osgiVersion}",io.concord.jcache;version="${parsedVersion.osgiVersion}",io.concord.jcache.api;version="${parsedVersion.osgiVersion}"</Export-Package>
+              <Export-Package>io.concord.client;version="${parsedVersion.osgiVersion}",io.concord.client.config;version="${parsedVersion.osgiVersion}",io.concord.jcache;version="${parsedVersion.osgiVersion}",io.concord.jcache.api;version="${parsedVersion.osgiVersion}"</Export-Package>
               <Import-Package>${bundle.imports}</Import-Package>
               <Require-Capability>osgi.ee;filter:="(&amp;(osgi.ee=JavaSE)(version=17))",osgi.extender;filter:="(osgi.extender=osgi.serviceloader.registrar)";resolution:=optional</Require-Capability>
               <Provide-Capability>osgi.serviceloader;osgi.serviceloader="javax.cache.spi.CachingProvider";register:="io.concord.jcache.ConcordCachingProvider"</Provide-Capability>
@@ -87,6 +128,17 @@
           </archive>
         </configuration>
         <executions>
+          <execution>
+            <id>thin</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>thin</classifier>
+              <classesDirectory>${thin.classes}</classesDirectory>
+              <archive combine.self="override"/>
+            </configuration>
+          </execution>
           <execution>
             <id>sources</id>
             <goals>
@@ -103,6 +155,16 @@
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
+          <execution>
+            <id>thin</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${thin.classes}</outputDirectory>
+            </configuration>
+          </execution>
           <execution>
             <id>client</id>
             <phase>process-classes</phase>
@@ -136,6 +198,7 @@
           <sourcepath>${project.basedir}/../clients/concord-client/src/main/java</sourcepath>
           <sourceFileIncludes>
             <sourceFileInclude>io/concord/client/*.java</sourceFileInclude>
+            <sourceFileInclude>io/concord/client/config/*.java</sourceFileInclude>
             <sourceFileInclude>io/concord/jcache/api/*.java</sourceFileInclude>
           </sourceFileIncludes>
           <doclint>all,-missing</doclint>

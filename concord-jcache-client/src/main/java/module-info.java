@@ -8,6 +8,7 @@ module io.concord.jcache {
     requires static org.jspecify;
 
     exports io.concord.client;
+    exports io.concord.client.config;
     exports io.concord.jcache;
     exports io.concord.jcache.api;
     exports io.concord.spi;

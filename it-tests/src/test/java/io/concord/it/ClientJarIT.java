@@ -3,6 +3,8 @@ package io.concord.it;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.concord.embedded.EmbeddedConcord;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -34,13 +36,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.NodeList;
 
-/** Tests that an application needs only the client jar and the cache API, and what the jar contains. */
+/** Tests that an application runs with the client's jars on the class path and the module path, and what they contain. */
 @BesideSharedCluster
 class ClientJarIT {
     private static final Path JAR = Path.of(requireNonNull(System.getProperty("client.jar"), "client.jar"));
     private static final Path SOURCE = Path.of(
             requireNonNull(System.getProperty("concord.home"), "concord.home"),
             "it-tests/src/test/java/io/concord/it/JarApplication.java");
+    private static final Path OF_CLIENT = SOURCE.resolveSibling("ModularApplication.java");
+    private static final Path THIN = Path.of(JAR.toString().replaceFirst("\\.jar$", "-thin.jar"));
     private static final String POM = "META-INF/maven/io.concord/concord-jcache-client/pom.xml";
     private static final String OF_APPLICATIONS =
             "/project/dependencies/dependency[not(scope) or scope='compile' or scope='runtime']/artifactId";
@@ -52,22 +56,73 @@ class ClientJarIT {
 
     @Test
     void an_application_needs_only_this_jar_and_the_cache_api() throws Exception {
-        assertRuns("-cp", JAR + File.pathSeparator + api(), SOURCE.toString());
+        assertRuns("-cp", path(JAR, api()), SOURCE.toString());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"io.concord.jcache", "cache.api"})
     void a_module_requires_only_the_client_or_the_cache_api(String required) throws Exception {
-        var declaration = Files.writeString(
-                directory.resolve("module-info.java"), "module application { requires " + required + "; }");
-        var path = JAR + File.pathSeparator + api();
-        var compiler = ToolProvider.findFirst("javac").orElseThrow();
-        var classes = directory.resolve("classes").toString();
-        assertThat(compiler.run(
-                        System.out, System.err, "-d", classes, "-p", path, declaration.toString(), SOURCE.toString()))
-                .isZero();
+        assertRuns(module(SOURCE, List.of(required), JAR, api()));
+    }
 
-        assertRuns("-p", classes + File.pathSeparator + path, "-m", "application/io.concord.it.JarApplication");
+    @ParameterizedTest
+    @ValueSource(strings = {"io.concord.jcache", "io.concord.client", "cache.api"})
+    void the_thin_jar_registers_the_provider_of_concord_client_on_the_module_path(String required) throws Exception {
+        assertRuns(module(SOURCE, List.of(required), THIN, jarOf("concord-client"), api()));
+    }
+
+    @Test
+    @Tag("long")
+    void the_thin_jar_registers_the_provider_on_the_class_path() throws Exception {
+        assertRuns("-cp", path(THIN, jarOf("concord-client"), api()), SOURCE.toString());
+    }
+
+    @Test
+    @Tag("long")
+    void a_module_uses_the_java_client_of_either_jar() throws Exception {
+        try (var store = EmbeddedConcord.start()) {
+            var ofProvider = module(OF_CLIENT, List.of("io.concord.jcache"), JAR, api());
+            assertUsesClient(ofProvider, store.endpoint(), store.token());
+
+            var ofClient = module(OF_CLIENT, List.of("io.concord.client", "java.net.http"), jarOf("concord-client"));
+            assertUsesClient(ofClient, store.endpoint(), store.token());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void a_module_has_the_thin_jar_and_gets_concord_client_with_the_embedded_server() throws Exception {
+        var jars = new Path[] {THIN, jarOf("concord-client"), jarOf("concord-embedded"), api()};
+
+        assertUsesClient(module(OF_CLIENT, List.of("io.concord.jcache"), jars), "concord:mem:modules", "unused");
+    }
+
+    /** Compiles an application as a module, and returns the arguments with which {@code java} runs it. */
+    private String[] module(Path source, List<String> required, Path... jars) throws IOException {
+        var requires = required.stream().map(name -> "requires " + name + ";").collect(Collectors.joining());
+        var declaration = Files.writeString(directory.resolve("module-info.java"), "module application {" + requires + "}");
+        var classes = directory.resolve("classes").toString();
+        var compiler = ToolProvider.findFirst("javac").orElseThrow();
+        assertThat(compiler.run(System.out, System.err, "-d", classes, "-p", path(jars), declaration.toString(), source.toString()))
+                .isZero();
+        var main = "application/io.concord.it." + source.getFileName().toString().replace(".java", "");
+        return new String[] {"-p", classes + File.pathSeparator + path(jars), "-m", main};
+    }
+
+    private void assertUsesClient(String[] program, String endpoint, String token) throws Exception {
+        var command = new ArrayList<>(List.of(program));
+        command.addAll(List.of(endpoint, token));
+
+        assertThat(run(command).lines()).containsExactly("report finished");
+    }
+
+    private static String path(Path... jars) {
+        return Arrays.stream(jars).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static Path jarOf(String artifact) {
+        var name = JAR.getFileName().toString().replace("concord-jcache-client", artifact);
+        return Modules.folder(artifact).resolve("target").resolve(name);
     }
 
     private void assertRuns(String... program) throws Exception {
@@ -97,7 +152,7 @@ class ClientJarIT {
             assertThat(manifest.getValue("Bundle-SymbolicName")).isEqualTo("io.concord.jcache");
             assertThat(manifest.getValue("Bundle-Version")).matches("\\d+\\.\\d+\\.\\d+(\\.[A-Za-z0-9_-]+)?");
             assertThat(packages(manifest.getValue("Export-Package")))
-                    .containsExactlyInAnyOrder("io.concord.client", "io.concord.jcache", "io.concord.jcache.api");
+                    .containsExactlyInAnyOrder("io.concord.client", "io.concord.client.config", "io.concord.jcache", "io.concord.jcache.api");
             assertThat(manifest.getValue("Require-Capability"))
                     .contains("osgi.ee;filter:=\"(&(osgi.ee=JavaSE)(version=17))\"");
             assertThat(manifest.getValue("Provide-Capability"))
@@ -134,7 +189,7 @@ class ClientJarIT {
                     .isNotEmpty()
                     .allMatch(
                             name -> name.matches(
-                                    "io/concord/(client|jcache|core/(format|model|operation|protocol|wire))/.*"),
+                                    "io/concord/(client|jcache|settings|spi|transport|core/(format|model|operation|protocol|wire))/.*"),
                             "of the client, or of the contract");
             assertThat(classes.stream()
                             .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
@@ -168,7 +223,7 @@ class ClientJarIT {
             assertThat(pages.stream().map(entry -> entry.getName()).filter(page -> page.endsWith("/ConcordCache.html")))
                     .isNotEmpty();
             assertThat(pages.stream().map(entry -> entry.getName()).filter(page -> page.matches(".*io/concord/.*html")))
-                    .allMatch(page -> page.matches(".*io/concord/(client|jcache/api)/.*"), "of the public packages");
+                    .allMatch(page -> page.matches(".*io/concord/(client|client/config|jcache/api)/(class-use/)?[^/]*"), "of the public packages");
         }
     }
 
