@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The caches of one application in one cluster. Each cache is a namespace of the cluster: {@code createCache} creates it or joins
  * the one that another JVM created, {@code close} keeps its entries, {@code destroyCache} deletes it for all clients.
+ *
+ * <p>Creating a cache does not wait for the cluster, so the first operation finds a missing permission. Only a cache with
+ * listeners in its configuration waits for its watch.
  */
 final class ConcordCacheManager implements ConcordCaches {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));

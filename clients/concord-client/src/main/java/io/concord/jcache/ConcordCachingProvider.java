@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The JSR-107 provider of Concord, which {@code Caching.getCachingProvider()} finds. It has one cache manager for each pair of
  * URI and class loader, and each manager has its own connection. Opening a manager does not wait for the cluster.
+ *
+ * <p>A manager that is never closed keeps its class loader in memory.
  */
 public class ConcordCachingProvider implements CachingProvider {
     private final BiFunction<ManagerKey, Properties, ManagerEnvironment> environments;

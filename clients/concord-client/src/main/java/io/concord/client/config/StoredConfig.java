@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration of an application: the entries below a prefix, by their keys without it. It follows the cluster. Each state is
  * saved in a file, with which the application can start while the cluster is unavailable. Reads never wait.
+ *
+ * <p>The file is written only if a setting names a directory, because it can contain secrets. Every two seconds, a read shows
+ * whether the cluster is available.
  */
 public final class StoredConfig implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(StoredConfig.class.getName());

@@ -11,6 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Decides which classes a cache may deserialize: the types that its configuration declares, with the types of their fields; the
  * application's subtypes of these; value types and collections of the JDK and of common libraries; and classes that the
  * configured filter names. A class that the filter rejects is never allowed. Safe for use by several threads.
+ *
+ * <p>Writing uses the same list, so an undeclared class already fails in {@code put}. A writer to the cache can choose among the
+ * subtypes on the reader's class path.
  */
 final class AllowList {
     /** The declared types, the types of their fields, and all subtypes of these that were found so far. */

@@ -12,7 +12,11 @@ import java.util.List;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
-/** The constructor and the accessors of a record, or of a data class of Kotlin. */
+/**
+ * The constructor and the accessors of a record, or of a data class of Kotlin.
+ *
+ * <p>In a module, the package of the record must be open to the client. Components can be renamed, but not reordered.
+ */
 record RecordShape(Constructor<?> constructor, List<Method> accessors) {
     private static final String KOTLIN = "kotlin.Metadata";
 

@@ -7,7 +7,12 @@ import java.util.Optional;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
-/** Java serialization within an allow-list and limits. Safe for use by several threads. */
+/**
+ * Java serialization within an allow-list and limits. Safe for use by several threads.
+ *
+ * <p>The JDK does not report how deep it writes. So data close to a limit is read back before it is stored, which doubles the time
+ * to encode it. Hashing time has no limit: a hostile writer of sets can delay a reader.
+ */
 record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings) {
     private static final String REMEDY =
             "; make it flatter or smaller, split it into several entries, or give the cache"

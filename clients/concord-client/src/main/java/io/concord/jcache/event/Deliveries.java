@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks up to which revision the synchronous listeners have run, and completes the stages that wait for that. No stage waits
  * longer than the timeout. Safe for use by several threads; stages complete outside of the lock.
+ *
+ * <p>A write whose event does not arrive has still succeeded. After the timeout, a gap or a refused watch, its caller gets a
+ * {@code CacheEntryListenerException} that says so.
  */
 final class Deliveries {
     /** Limit of the failures that are kept for later: a write learns its revision after its listeners have run. */

@@ -7,6 +7,8 @@ import javax.cache.management.CacheStatisticsMXBean;
 /**
  * Counts the operations of a cache's callers in this JVM (JSR-107 §12.4) while statistics are enabled. Each key of a bulk
  * operation counts as one operation, also in the average times.
+ *
+ * <p>The figures are those of one JVM. They do not include evictions by tag.
  */
 public final class CacheStatistics implements CacheStatisticsMXBean {
     private static final float PERCENT = 100f;

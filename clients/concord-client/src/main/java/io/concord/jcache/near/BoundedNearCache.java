@@ -10,6 +10,10 @@ import java.util.concurrent.CompletionStage;
 /**
  * Serves entries from memory while a watch invalidates them and they are provably not older than the bound. Must observe a watch
  * of the namespace. Before it begins, and while it is refused, nothing is kept, and all reads go to the cluster.
+ *
+ * <p>After half of the bound, one read goes to the cluster for a new proof of {@link Freshness}. In a busy cluster that proof
+ * waits for the next event, so the bound should be a few times {@code concord.watch.progress-millis}. Events remove entries and
+ * never update them.
  */
 public final class BoundedNearCache implements NearCache, WatchObserver {
     private final Reader reader;

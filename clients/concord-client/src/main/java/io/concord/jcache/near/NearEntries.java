@@ -11,6 +11,8 @@ import java.util.Optional;
 /**
  * The entries in memory, and the reads that are under way. A read takes a {@link Ticket} before it is sent. An invalidation makes
  * the tickets of its key invalid, so that no older value can return. Safe for use by several threads.
+ *
+ * <p>One lock guards everything, which is fast enough beside a codec. For more cores, split this lock first.
  */
 final class NearEntries {
     /** Estimated size of the objects around a key and a value. */

@@ -6,7 +6,11 @@ import io.concord.core.operation.DataOutcome.Found;
 import io.concord.transport.StoreConnection;
 import java.util.concurrent.CompletionStage;
 
-/** Keeps entries with their revision. At each read, asks the cluster whether that is still the current revision. */
+/**
+ * Keeps entries with their revision. At each read, asks the cluster whether that is still the current revision.
+ *
+ * <p>Revisions are never reused, so such a read is linearizable. It saves bytes, but no round trip.
+ */
 final class ValidatedNearCache implements NearCache {
     private final Reader reader;
     private final NearEntries entries;

@@ -13,6 +13,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 /**
  * The thread of one synchronous call, which executes the steps of the call while it waits for the result. Steps that follow an
  * interrupt or the result run on another executor. After an interrupt, nothing is changed any more.
+ *
+ * <p>An interrupted call returns at once. It is indeterminate if a change was submitted, otherwise unavailable.
  */
 public final class CallerThread implements Caller {
     private static final Runnable WAKE_UP = new Runnable() {

@@ -11,6 +11,9 @@ import java.util.function.Predicate;
 /**
  * Conditional writes. The store compares revisions; the client checks conditions on the value, which it compares by {@code
  * equals}.
+ *
+ * <p>A condition that the store can check takes one request. It takes two with a writer, or if undecodable entries count as
+ * misses. Such an entry is replaced only if its revision is still the same.
  */
 public record Conditions<K, V>(Call<K, V> call) {
     /** The entry that was found, and whether it was replaced. */

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates an expiry policy (JSR-107 §7) for the store. An empty result means that the entry expires at once. If the policy
  * throws, a new entry never expires, and an existing one keeps its time to live.
+ *
+ * <p>A standard policy is asked once, a policy of the application for each operation. Durations count in the cluster's time. A
+ * read with an access expiry goes through the log like a write. If a read or an update lets an entry expire at once, the entry is
+ * removed, and listeners get a removal.
  */
 public final class ExpiryRules {
     private static final System.Logger LOG = System.getLogger(ExpiryRules.class.getName());

@@ -22,6 +22,9 @@ import java.util.function.Supplier;
  * Orders the changes of each key in this JVM that come from entry processors or pass a writer: they run one after the other.
  * Processors then do not cause each other's retries, and the writer receives changes in the order of the store. This gives no
  * guarantee between JVMs; compare-and-set does. There is one lane for each key that is being changed.
+ *
+ * <p>No deadlock is possible: an operation waits only for earlier ones, and calls by a writer or a processor do not wait. The wait
+ * counts towards the deadline; an operation that reaches it is unavailable. Synchronous listeners are awaited outside of the lane.
  */
 public final class KeyLanes {
     private final Timer timer;

@@ -12,7 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Removals of one entry, of many and of all. */
+/**
+ * Removals of one entry, of many and of all.
+ *
+ * <p>Removing all entries or a range is one operation of the store, which also counts undecodable entries. With a writer,
+ * {@code removeAll()} first lists the keys, because the writer receives each.
+ */
 public record Removals<K, V>(Call<K, V> call) {
 
     public CompletionStage<Boolean> remove(K key) {

@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** Unconditional writes, some of which return the previous entry. */
+/**
+ * Unconditional writes, some of which return the previous entry.
+ *
+ * <p>An operation that returns the previous entry reads it first, so an unreadable entry stays unchanged.
+ */
 public record Writes<K, V>(Call<K, V> call) {
     record Encoded<K>(K key, Key name, Content content) {}
 

@@ -34,7 +34,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** The entries of a namespace. Single operations go in batches, lists are requests of their own. */
+/**
+ * The entries of a namespace. Single operations go in batches, lists are requests of their own.
+ *
+ * <p>Lists are read as JSON, because only those pages share one revision. Values are decoded when they are used, so an unreadable
+ * entry does not stop a list or a watch.
+ */
 public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec) implements Entries<V> {
     private static final int PAGE_ENTRIES = 1_000;
 

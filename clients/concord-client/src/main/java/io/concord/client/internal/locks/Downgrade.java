@@ -19,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * The queue of a lock for a caller that holds it alone and wants to share it without a gap. An entry cannot change without losing
  * its place. So the caller adds a shared one, which counts as granted once no other writer is before it. The caller then releases the
  * first entry.
+ *
+ * <p>While a writer waits between the two entries, the caller keeps out all readers, and polls.
  */
 final class Downgrade extends RemoteQueue {
     private static final String SHARED = "shared";

@@ -8,7 +8,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One term of a leader: it starts the application's work, tells it once to stop, and releases the leadership afterwards. */
+/**
+ * One term of a leader: it starts the application's work, tells it once to stop, and releases the leadership afterwards.
+ *
+ * <p>The client stays open until the work has stopped. A {@code stop} that never returns keeps the leadership while the JVM runs.
+ */
 final class Term implements HeldLock {
     private final Coordinator coordinator;
     private final LockHost host;

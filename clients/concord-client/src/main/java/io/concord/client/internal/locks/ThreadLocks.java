@@ -18,7 +18,11 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
-/** Locks that belong to threads, as in {@code java.util.concurrent}. Only the first lock and the last unlock go to the cluster. */
+/**
+ * Locks that belong to threads, as in {@code java.util.concurrent}. Only the first lock and the last unlock go to the cluster.
+ *
+ * <p>Threads of one process also queue in the cluster, so the order is fair across processes.
+ */
 final class ThreadLocks {
     private final Map<Owner, Hold> holds = new ConcurrentHashMap<>();
     private final Set<Safeguard> safeguards;
