@@ -1,9 +1,9 @@
 package io.concord.client;
 
 import io.concord.client.internal.ConcordClient;
-import io.concord.spi.TokenCallback;
 import io.concord.settings.ClientKey;
 import io.concord.settings.ClientSettings;
+import io.concord.spi.TokenCallback;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Properties;

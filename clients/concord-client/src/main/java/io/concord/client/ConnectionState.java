@@ -1,6 +1,5 @@
 package io.concord.client;
 
-
 /**
  * Whether the cluster serves a client; see {@link Concord#onConnectionState}. The state does not say whether a lock or a lease is
  * lost: {@link HeldLock#lost} and {@link Lease#lost} do.

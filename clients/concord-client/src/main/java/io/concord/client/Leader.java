@@ -1,6 +1,5 @@
 package io.concord.client;
 
-
 /**
  * The leader of an election as others see it.
  *

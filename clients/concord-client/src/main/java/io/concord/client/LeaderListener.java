@@ -1,6 +1,5 @@
 package io.concord.client;
 
-
 /**
  * The work of a leader. Each term has one call of {@link #start} and then one of {@link #stop}, on a thread of the candidate. A
  * client starts no term of an election before its last one has stopped.

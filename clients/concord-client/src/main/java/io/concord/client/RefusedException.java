@@ -1,6 +1,5 @@
 package io.concord.client;
 
-
 /** Signals that the cluster refused a request. Nothing was changed. A retry is refused, too, until the cause is removed. */
 public final class RefusedException extends ConcordException {
     private static final long serialVersionUID = 1;

@@ -1,6 +1,5 @@
 package io.concord.client;
 
-
 /** An activity that continues until it is closed: a watch, an observer, a candidacy in an election, or a registered service. */
 @FunctionalInterface
 public interface Registration extends AutoCloseable {

@@ -1,7 +1,7 @@
 package io.concord.jcache;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -88,11 +88,15 @@ class ClientArchitectureTest {
                 .check(CLIENT);
     }
 
-    // Justification: Concord.connect and the default methods of the API must reach the implementation. The next test limits that.
+    // Justification: Concord.connect and the default methods of the API must reach the implementation. The next test
+    // limits that.
     @Test
     void packages_have_no_cycles() {
-        slices().matching("io.concord.(**)").should().beFreeOfCycles()
-                .ignoreDependency(resideInAPackage("io.concord.client"), resideInAPackage("io.concord.client.internal.."))
+        slices().matching("io.concord.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(
+                        resideInAPackage("io.concord.client"), resideInAPackage("io.concord.client.internal.."))
                 .check(CLIENT);
     }
 

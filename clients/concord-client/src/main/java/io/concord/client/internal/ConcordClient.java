@@ -1,32 +1,32 @@
 package io.concord.client.internal;
 
 import io.concord.client.Codec;
-import io.concord.client.internal.call.Calls;
-import io.concord.client.Locks;
-import io.concord.client.Leases;
-import io.concord.client.internal.entries.StoredEntries;
-import io.concord.client.Semaphores;
+import io.concord.client.Concord;
+import io.concord.client.ConnectionState;
 import io.concord.client.Elections;
 import io.concord.client.Entries;
-import io.concord.client.internal.call.Failures;
-import io.concord.client.Services;
-import io.concord.client.internal.call.Waiting;
-import io.concord.client.internal.locks.QueuedLocks;
-import io.concord.client.internal.locks.Coordinator;
-import io.concord.client.Concord;
-import io.concord.client.internal.locks.KeptLease;
-import io.concord.client.ConnectionState;
+import io.concord.client.Leases;
+import io.concord.client.Locks;
 import io.concord.client.Registration;
+import io.concord.client.Semaphores;
+import io.concord.client.Services;
 import io.concord.client.internal.call.ApiAccess;
+import io.concord.client.internal.call.Calls;
+import io.concord.client.internal.call.Failures;
+import io.concord.client.internal.call.Waiting;
+import io.concord.client.internal.entries.StoredEntries;
+import io.concord.client.internal.locks.Coordinator;
 import io.concord.client.internal.locks.HeldElections;
-import io.concord.client.internal.services.FoundServices;
+import io.concord.client.internal.locks.KeptLease;
+import io.concord.client.internal.locks.QueuedLocks;
 import io.concord.client.internal.locks.QueuedSemaphores;
-import io.concord.settings.ClientSettings;
-import io.concord.transport.ClusterState;
+import io.concord.client.internal.services.FoundServices;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
+import io.concord.settings.ClientSettings;
 import io.concord.spi.EmbeddedLink;
+import io.concord.transport.ClusterState;
 import io.concord.transport.HttpStoreConnection;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,7 +52,8 @@ public final class ConcordClient implements Concord, EmbeddedLink.Client {
     /** Connects. Does not wait for the cluster. */
     public static Concord connect(ClientSettings settings, ApiAccess api) {
         var connection = HttpStoreConnection.open(settings, Failures::exception);
-        var client = new ConcordClient(new Calls(connection, settings.transport().timeout(), api));
+        var client =
+                new ConcordClient(new Calls(connection, settings.transport().timeout(), api));
         connection.attach(client);
         return client;
     }
@@ -134,7 +135,8 @@ public final class ConcordClient implements Concord, EmbeddedLink.Client {
             disconnect();
         } else {
             // The lease must outlast the leader's work.
-            stopped.whenCompleteAsync((done, failure) -> disconnect(), calls.connection().callbacks());
+            stopped.whenCompleteAsync(
+                    (done, failure) -> disconnect(), calls.connection().callbacks());
         }
     }
 

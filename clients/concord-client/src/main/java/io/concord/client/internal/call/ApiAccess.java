@@ -2,9 +2,9 @@ package io.concord.client.internal.call;
 
 import io.concord.client.Codec;
 import io.concord.client.Committed;
-import io.concord.client.Ttl;
 import io.concord.client.Entry;
 import io.concord.client.Tags;
+import io.concord.client.Ttl;
 import java.util.List;
 
 /**
@@ -12,10 +12,10 @@ import java.util.List;
  * applications must not see.
  */
 public interface ApiAccess {
-    /** @param stored has its deadline in the time of this machine's clock */
+    /** Creates an entry. The deadline of {@code stored} is in the time of this machine's clock. */
     <V> Entry<V> entry(io.concord.core.model.Entry stored, Codec<V> codec);
 
-    /** @param keys the key of each step that was carried out */
+    /** Creates a result from the key and the outcome of each step that was carried out. */
     Committed committed(long revision, boolean succeeded, List<String> keys, List<Json> outcomes);
 
     TimeToLive content(Ttl ttl);

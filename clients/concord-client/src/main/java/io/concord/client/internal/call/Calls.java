@@ -1,8 +1,8 @@
 package io.concord.client.internal.call;
 
-import io.concord.client.UnavailableException;
 import io.concord.client.IndeterminateException;
 import io.concord.client.Registration;
+import io.concord.client.UnavailableException;
 import io.concord.core.format.FormatException;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Outcome;

@@ -1,9 +1,9 @@
 package io.concord.client.internal.call;
 
-import io.concord.client.RefusedException;
 import io.concord.client.ConcordException;
-import io.concord.client.UnavailableException;
 import io.concord.client.IndeterminateException;
+import io.concord.client.RefusedException;
+import io.concord.client.UnavailableException;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.transport.Failure;
 

@@ -1,14 +1,14 @@
 package io.concord.client.internal.call;
 
+import io.concord.core.format.FormatException;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
-import java.time.Instant;
-import io.concord.core.format.FormatException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -89,7 +89,10 @@ public final class Json {
                 new Author("", get("author").text()),
                 get("lastModified").epochMillis(),
                 find("expires").map(time -> Lifetime.until(time.epochMillis())).orElse(Lifetime.FOREVER),
-                Tags.of(find("tags").stream().flatMap(tags -> tags.elements.stream()).map(Json::text).toList()));
+                Tags.of(find("tags").stream()
+                        .flatMap(tags -> tags.elements.stream())
+                        .map(Json::text)
+                        .toList()));
     }
 
     private long epochMillis() {

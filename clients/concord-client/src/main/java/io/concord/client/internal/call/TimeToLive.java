@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param argument the value of that parameter: a text, a duration or the id of a lease; empty for the default
  * @param lease null unless the application has given one
  */
-public record TimeToLive(Expiry expiry, String parameter, Object argument, @Nullable Lease lease) {
+public record TimeToLive(
+        Expiry expiry,
+        String parameter,
+        Object argument,
+        @Nullable Lease lease) {
     /** The default of the namespace. */
     public static final TimeToLive DEFAULT = new TimeToLive(Expiry.byDefault(), QueryParameters.TTL, "", null);
 

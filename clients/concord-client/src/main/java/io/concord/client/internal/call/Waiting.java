@@ -1,10 +1,10 @@
 package io.concord.client.internal.call;
 
-import io.concord.client.RefusedException;
 import io.concord.client.ConcordException;
-import io.concord.client.UnavailableException;
-import io.concord.client.IndeterminateException;
 import io.concord.client.HeldLock;
+import io.concord.client.IndeterminateException;
+import io.concord.client.RefusedException;
+import io.concord.client.UnavailableException;
 import io.concord.core.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.Optional;

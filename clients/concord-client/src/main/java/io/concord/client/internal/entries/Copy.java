@@ -1,8 +1,8 @@
 package io.concord.client.internal.entries;
 
 import io.concord.client.ConcordException;
-import io.concord.client.internal.call.Waiting;
 import io.concord.client.Entry;
+import io.concord.client.internal.call.Waiting;
 import io.concord.core.model.Key;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;

@@ -1,13 +1,13 @@
 package io.concord.client.internal.entries;
 
-import io.concord.client.Codec;
 import io.concord.client.ChangeObserver;
+import io.concord.client.Codec;
 import io.concord.client.Entries;
-import io.concord.client.internal.call.Json;
-import io.concord.client.Ttl;
 import io.concord.client.Entry;
-import io.concord.client.Registration;
 import io.concord.client.PutOption;
+import io.concord.client.Registration;
+import io.concord.client.Ttl;
+import io.concord.client.internal.call.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,8 @@ record GuardedEntries<V>(StoredEntries<V> entries, String fence) implements Entr
 
     @Override
     public CompletableFuture<Long> putAsync(String key, V value, PutOption... options) {
-        return commit(write -> write.put(key, entries.codec(), value, options)).thenApply(done -> done.get("revision").number());
+        return commit(write -> write.put(key, entries.codec(), value, options))
+                .thenApply(done -> done.get("revision").number());
     }
 
     @Override
@@ -42,7 +43,8 @@ record GuardedEntries<V>(StoredEntries<V> entries, String fence) implements Entr
 
     @Override
     public CompletableFuture<Long> incrementAsync(String key, long by, Ttl ttl) {
-        return commit(write -> write.increment(key, by, ttl)).thenApply(done -> outcome(done).get("value").number());
+        return commit(write -> write.increment(key, by, ttl))
+                .thenApply(done -> outcome(done).get("value").number());
     }
 
     @Override

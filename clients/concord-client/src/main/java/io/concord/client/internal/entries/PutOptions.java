@@ -1,10 +1,10 @@
 package io.concord.client.internal.entries;
 
-import io.concord.client.internal.call.TimeToLive;
-import io.concord.client.Ttl;
-import io.concord.client.internal.call.ApiAccess;
 import io.concord.client.PutOption;
 import io.concord.client.Tags;
+import io.concord.client.Ttl;
+import io.concord.client.internal.call.ApiAccess;
+import io.concord.client.internal.call.TimeToLive;
 
 /** The options of one write, with the defaults for those that are not given. */
 record PutOptions(TimeToLive ttl, io.concord.core.model.Tags tags) {

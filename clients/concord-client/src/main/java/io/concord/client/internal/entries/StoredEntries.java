@@ -1,16 +1,16 @@
 package io.concord.client.internal.entries;
 
-import io.concord.client.Codec;
-import io.concord.client.internal.call.Calls;
 import io.concord.client.ChangeObserver;
+import io.concord.client.Codec;
 import io.concord.client.Entries;
+import io.concord.client.Entry;
+import io.concord.client.PutOption;
+import io.concord.client.Registration;
+import io.concord.client.Transaction;
+import io.concord.client.Ttl;
+import io.concord.client.internal.call.Calls;
 import io.concord.client.internal.call.Json;
 import io.concord.client.internal.call.Waiting;
-import io.concord.client.Ttl;
-import io.concord.client.Entry;
-import io.concord.client.Transaction;
-import io.concord.client.Registration;
-import io.concord.client.PutOption;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
@@ -86,13 +86,15 @@ public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec)
 
     @Override
     public CompletableFuture<Long> incrementAsync(String key, long by, Ttl ttl) {
-        return calls.write(new DataOperation.Increment(at(key), by, 0, calls.api().content(ttl).expiry()))
+        return calls.write(new DataOperation.Increment(
+                        at(key), by, 0, calls.api().content(ttl).expiry()))
                 .thenApply(outcome -> ((DataOutcome.Incremented) outcome).value());
     }
 
     @Override
     public CompletableFuture<Boolean> touchAsync(String key, Ttl ttl) {
-        return calls.write(new DataOperation.Touch(at(key), Precondition.none(), calls.api().content(ttl).expiry()))
+        return calls.write(new DataOperation.Touch(
+                        at(key), Precondition.none(), calls.api().content(ttl).expiry()))
                 .thenApply(outcome -> ((DataOutcome.Touched) outcome).existed());
     }
 
@@ -200,13 +202,14 @@ public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec)
     /** Returns an entry from the answer to an operation. Its deadline is in the cluster's time. */
     private Entry<V> read(io.concord.core.model.Entry stored) {
         var lifetime = stored.lifetime();
-        return calls.api().entry(
-                lifetime.hasDeadline()
-                        ? stored.with(Lifetime.until(calls.connection()
-                                .timeOf(lifetime.deadlineMillis())
-                                .toEpochMilli()))
-                        : stored,
-                codec);
+        return calls.api()
+                .entry(
+                        lifetime.hasDeadline()
+                                ? stored.with(Lifetime.until(calls.connection()
+                                        .timeOf(lifetime.deadlineMillis())
+                                        .toEpochMilli()))
+                                : stored,
+                        codec);
     }
 
     /** Returns an entry from a watch. It has no deadline, because a watch does not report when that changes. */

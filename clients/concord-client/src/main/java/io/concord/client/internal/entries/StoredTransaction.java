@@ -1,19 +1,19 @@
 package io.concord.client.internal.entries;
 
 import io.concord.client.Codec;
-import io.concord.client.internal.call.Calls;
 import io.concord.client.Committed;
-import io.concord.client.internal.call.TimeToLive;
 import io.concord.client.Entries;
-import io.concord.client.internal.call.Json;
-import io.concord.client.Ttl;
-import io.concord.client.Transaction;
 import io.concord.client.PutOption;
+import io.concord.client.Transaction;
+import io.concord.client.Ttl;
+import io.concord.client.internal.call.Calls;
+import io.concord.client.internal.call.Json;
 import io.concord.client.internal.call.JsonWriter;
-import io.concord.core.model.Value;
-import io.concord.core.model.Tags;
+import io.concord.client.internal.call.TimeToLive;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
+import io.concord.core.model.Tags;
+import io.concord.core.model.Value;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
@@ -106,12 +106,17 @@ public final class StoredTransaction implements Transaction {
     }
 
     StoredTransaction increment(String key, long by, Ttl ttl) {
-        return step(key, expiring(about(key).with(OPERATION, "increment").with("by", by), calls.api().content(ttl)));
+        return step(
+                key,
+                expiring(
+                        about(key).with(OPERATION, "increment").with("by", by),
+                        calls.api().content(ttl)));
     }
 
     @Override
     public StoredTransaction touch(String key, Ttl ttl) {
-        return step(key, expiring(about(key).with(OPERATION, "touch"), calls.api().content(ttl)));
+        return step(
+                key, expiring(about(key).with(OPERATION, "touch"), calls.api().content(ttl)));
     }
 
     @Override
@@ -155,7 +160,12 @@ public final class StoredTransaction implements Transaction {
         return send(calls.connection().newRequestId()).thenApply(answer -> {
             var succeeded = answer.get("succeeded").isTrue();
             var keys = (succeeded ? steps : otherwise).stream().map(Step::key).toList();
-            return calls.api().committed(answer.get("revision").number(), succeeded, keys, answer.get("outcomes").elements());
+            return calls.api()
+                    .committed(
+                            answer.get("revision").number(),
+                            succeeded,
+                            keys,
+                            answer.get("outcomes").elements());
         });
     }
 
@@ -172,8 +182,8 @@ public final class StoredTransaction implements Transaction {
         var request = Request.post("the transaction", Routes.TRANSACTIONS)
                 .withBody("application/json", body.toString())
                 .withHeader(Headers.IDEMPOTENCY_KEY, requestId);
-        return calls.ask(fence.map(text -> request.withHeader(Headers.FENCE, text))
-                        .orElse(request));
+        return calls.ask(
+                fence.map(text -> request.withHeader(Headers.FENCE, text)).orElse(request));
     }
 
     private JsonWriter about(String key) {

@@ -1,8 +1,8 @@
 package io.concord.client.internal.entries;
 
-import io.concord.client.ConcordException;
-import io.concord.client.ChangeObserver;
 import io.concord.client.Change;
+import io.concord.client.ChangeObserver;
+import io.concord.client.ConcordException;
 import io.concord.transport.WatchObserver;
 import io.concord.transport.WatchedEvent;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.concord.client.internal.locks;
 
+import io.concord.client.HeldLock;
 import io.concord.client.RefusedException;
+import io.concord.client.internal.call.Awaited;
 import io.concord.client.internal.call.Failures;
 import io.concord.client.internal.call.Waiting;
-import io.concord.client.HeldLock;
-import io.concord.client.internal.call.Awaited;
 import io.concord.core.model.Limits;
 import io.concord.core.protocol.ErrorCode;
 import java.lang.System.Logger.Level;

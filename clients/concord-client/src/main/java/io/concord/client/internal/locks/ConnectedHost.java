@@ -1,7 +1,7 @@
 package io.concord.client.internal.locks;
 
-import io.concord.client.internal.call.Calls;
 import io.concord.client.Locks;
+import io.concord.client.internal.call.Calls;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.protocol.Routes;

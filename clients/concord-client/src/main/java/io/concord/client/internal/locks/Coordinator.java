@@ -2,8 +2,8 @@ package io.concord.client.internal.locks;
 
 import io.concord.client.internal.call.Calls;
 import io.concord.client.internal.call.Waiting;
-import java.util.EnumSet;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

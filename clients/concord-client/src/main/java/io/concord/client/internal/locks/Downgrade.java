@@ -1,12 +1,12 @@
 package io.concord.client.internal.locks;
 
+import io.concord.client.Entry;
+import io.concord.client.HeldLock;
+import io.concord.client.IndeterminateException;
 import io.concord.client.RefusedException;
 import io.concord.client.internal.call.Calls;
 import io.concord.client.internal.call.TimeToLive;
 import io.concord.client.internal.entries.StoredTransaction;
-import io.concord.client.IndeterminateException;
-import io.concord.client.Entry;
-import io.concord.client.HeldLock;
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
@@ -61,7 +61,9 @@ final class Downgrade extends RemoteQueue {
         if (joined.equals(place.id())) {
             return CompletableFuture.completedFuture(null);
         }
-        var ttl = place.leaseId() == 0 ? TimeToLive.after(place.ttlAfter(Duration.ZERO)) : TimeToLive.withLease(place.leaseId(), null);
+        var ttl = place.leaseId() == 0
+                ? TimeToLive.after(place.ttlAfter(Duration.ZERO))
+                : TimeToLive.withLease(place.leaseId(), null);
         var put = new StoredTransaction(calls, Namespace.DEFAULT, Optional.empty());
         put.ifAbsent(key).put(key, SHARED, ttl);
         return put.send(place.id()).thenRun(() -> joined = place.id());

@@ -3,12 +3,12 @@ package io.concord.client.internal.locks;
 import io.concord.client.Codec;
 import io.concord.client.Elections;
 import io.concord.client.Entries;
-import io.concord.client.Ttl;
-import io.concord.client.LeaderListener;
 import io.concord.client.Entry;
 import io.concord.client.HeldLock;
-import io.concord.client.Registration;
 import io.concord.client.Leader;
+import io.concord.client.LeaderListener;
+import io.concord.client.Registration;
+import io.concord.client.Ttl;
 import io.concord.core.protocol.Routes;
 import java.time.Duration;
 import java.util.Collection;
@@ -60,7 +60,8 @@ public record HeldElections(Entries<String> entries, QueuedLocks locks) implemen
     }
 
     private LockQueue queue(String name, String value) {
-        return new RemoteQueue(locks.calls(),
+        return new RemoteQueue(
+                locks.calls(),
                 "election",
                 Routes.ELECTION,
                 name,

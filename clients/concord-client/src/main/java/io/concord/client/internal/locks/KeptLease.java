@@ -1,9 +1,9 @@
 package io.concord.client.internal.locks;
 
 import io.concord.client.Lease;
+import io.concord.client.internal.call.Awaited;
 import io.concord.client.internal.call.Failures;
 import io.concord.client.internal.call.Waiting;
-import io.concord.client.internal.call.Awaited;
 import io.concord.core.protocol.ErrorCode;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

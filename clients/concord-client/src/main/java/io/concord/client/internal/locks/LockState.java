@@ -1,8 +1,8 @@
 package io.concord.client.internal.locks;
 
+import io.concord.client.IndeterminateException;
 import io.concord.client.RefusedException;
 import io.concord.client.UnavailableException;
-import io.concord.client.IndeterminateException;
 import io.concord.client.internal.call.Failures;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.ErrorCode;

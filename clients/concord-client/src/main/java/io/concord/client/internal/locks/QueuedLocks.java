@@ -1,10 +1,10 @@
 package io.concord.client.internal.locks;
 
-import io.concord.client.RefusedException;
-import io.concord.client.internal.call.Calls;
-import io.concord.client.Locks;
-import io.concord.client.Ttl;
 import io.concord.client.HeldLock;
+import io.concord.client.Locks;
+import io.concord.client.RefusedException;
+import io.concord.client.Ttl;
+import io.concord.client.internal.call.Calls;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
@@ -14,11 +14,14 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 
 /** The locks of a client, with one lifetime and one way of sharing. */
-public record QueuedLocks(Calls calls, Coordinator coordinator, ThreadLocks threads, Claim.Lifetime lifetime, boolean isShared)
+public record QueuedLocks(
+        Calls calls, Coordinator coordinator, ThreadLocks threads, Claim.Lifetime lifetime, boolean isShared)
         implements Locks, ThreadLocks.Source {
     /** Returns the locks that end with the lease of the client. */
     public static QueuedLocks of(Calls calls, Coordinator coordinator) {
-        return new QueuedLocks(calls, coordinator,
+        return new QueuedLocks(
+                calls,
+                coordinator,
                 new ThreadLocks(coordinator.safeguards()),
                 new Claim.Lifetime.Leased(coordinator::session),
                 false);
@@ -67,7 +70,8 @@ public record QueuedLocks(Calls calls, Coordinator coordinator, ThreadLocks thre
     public QueuedLocks with(Ttl given) {
         var ttl = calls.api().content(given);
         if (ttl.lease() instanceof KeptLease lease) {
-            return new QueuedLocks(calls, coordinator, threads, new Claim.Lifetime.Leased(() -> alive(lease)), isShared);
+            return new QueuedLocks(
+                    calls, coordinator, threads, new Claim.Lifetime.Leased(() -> alive(lease)), isShared);
         }
         if (ttl.argument() instanceof Duration duration) {
             return new QueuedLocks(calls, coordinator, threads, new Claim.Lifetime.Fixed(duration), isShared);

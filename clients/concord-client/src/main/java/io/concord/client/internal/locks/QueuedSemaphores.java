@@ -1,8 +1,8 @@
 package io.concord.client.internal.locks;
 
+import io.concord.client.HeldLock;
 import io.concord.client.Semaphores;
 import io.concord.client.Ttl;
-import io.concord.client.HeldLock;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import java.time.Duration;

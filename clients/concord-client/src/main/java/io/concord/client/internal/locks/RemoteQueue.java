@@ -1,13 +1,13 @@
 package io.concord.client.internal.locks;
 
 import io.concord.client.Codec;
-import io.concord.client.internal.call.Calls;
-import io.concord.client.internal.entries.StoredEntries;
 import io.concord.client.Entries;
 import io.concord.client.Entry;
-import io.concord.core.model.Namespace;
+import io.concord.client.internal.call.Calls;
+import io.concord.client.internal.entries.StoredEntries;
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.Escaped;
+import io.concord.core.model.Namespace;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.transport.Request;

@@ -1,6 +1,5 @@
 package io.concord.client.internal.locks;
 
-
 /** Rules of locks and leaders that the simulation switches off, to show that it finds the fault. A real client has all of them. */
 enum Safeguard {
     /** A thread cannot lock again what it has lost. */

@@ -1,8 +1,8 @@
 package io.concord.client.internal.locks;
 
-import io.concord.client.internal.call.Waiting;
-import io.concord.client.LeaderListener;
 import io.concord.client.HeldLock;
+import io.concord.client.LeaderListener;
+import io.concord.client.internal.call.Waiting;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

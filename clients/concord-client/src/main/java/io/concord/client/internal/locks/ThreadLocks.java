@@ -1,9 +1,9 @@
 package io.concord.client.internal.locks;
 
-import io.concord.client.RefusedException;
 import io.concord.client.ConcordException;
-import io.concord.client.internal.call.Waiting;
 import io.concord.client.HeldLock;
+import io.concord.client.RefusedException;
+import io.concord.client.internal.call.Waiting;
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.ErrorCode;

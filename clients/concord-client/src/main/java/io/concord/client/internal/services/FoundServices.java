@@ -1,14 +1,14 @@
 package io.concord.client.internal.services;
 
-import io.concord.client.internal.call.Calls;
 import io.concord.client.Entries;
-import io.concord.client.Services;
-import io.concord.client.internal.call.Json;
-import io.concord.client.internal.call.Waiting;
 import io.concord.client.Entry;
 import io.concord.client.Instance;
 import io.concord.client.Registration;
+import io.concord.client.Services;
+import io.concord.client.internal.call.Calls;
+import io.concord.client.internal.call.Json;
 import io.concord.client.internal.call.JsonWriter;
+import io.concord.client.internal.call.Waiting;
 import io.concord.core.format.FormatException;
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.Escaped;
@@ -97,8 +97,7 @@ public final class FoundServices implements Services {
 
     private CompletableFuture<AtomicReference<List<Instance>>> follow(String prefix) {
         var latest = new AtomicReference<List<Instance>>();
-        return store
-                .observeAsync(prefix, entries -> {
+        return store.observeAsync(prefix, entries -> {
                     var instances = instances(entries);
                     var before = latest.getAndSet(instances);
                     if (before != null && !before.equals(instances)) {

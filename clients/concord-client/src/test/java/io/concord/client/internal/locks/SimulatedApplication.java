@@ -1,10 +1,10 @@
 package io.concord.client.internal.locks;
 
-import io.concord.client.RefusedException;
-import io.concord.client.ConcordException;
-import io.concord.client.LeaderListener;
 import io.concord.client.Concord;
+import io.concord.client.ConcordException;
 import io.concord.client.HeldLock;
+import io.concord.client.LeaderListener;
+import io.concord.client.RefusedException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayDeque;

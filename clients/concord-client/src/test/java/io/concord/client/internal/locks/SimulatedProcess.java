@@ -1,7 +1,7 @@
 package io.concord.client.internal.locks;
 
-import io.concord.client.UnavailableException;
 import io.concord.client.IndeterminateException;
+import io.concord.client.UnavailableException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
