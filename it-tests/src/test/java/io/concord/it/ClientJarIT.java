@@ -79,22 +79,17 @@ class ClientJarIT {
 
     @Test
     @Tag("long")
-    void a_module_uses_the_java_client_of_either_jar() throws Exception {
+    void a_module_uses_the_java_client_with_each_choice_of_jars() throws Exception {
         try (var store = EmbeddedConcord.start()) {
             var ofProvider = module(OF_CLIENT, List.of("io.concord.jcache"), JAR, api());
             assertUsesClient(ofProvider, store.endpoint(), store.token());
 
             var ofClient = module(OF_CLIENT, List.of("io.concord.client", "java.net.http"), jarOf("concord-client"));
             assertUsesClient(ofClient, store.endpoint(), store.token());
+
+            var ofPair = module(OF_CLIENT, List.of("io.concord.jcache"), THIN, jarOf("concord-client"), api());
+            assertUsesClient(ofPair, store.endpoint(), store.token());
         }
-    }
-
-    @Test
-    @Tag("long")
-    void a_module_has_the_thin_jar_and_gets_concord_client_with_the_embedded_server() throws Exception {
-        var jars = new Path[] {THIN, jarOf("concord-client"), jarOf("concord-embedded"), api()};
-
-        assertUsesClient(module(OF_CLIENT, List.of("io.concord.jcache"), jars), "concord:mem:modules", "unused");
     }
 
     /** Compiles an application as a module, and returns the arguments with which {@code java} runs it. */

@@ -18,7 +18,7 @@ public final class Registrations implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    /** @param end ends the activity, and completes when the cluster has confirmed that; called once */
+    /** Adds an activity. {@code end} is called once; its future completes when the cluster has confirmed the end. */
     public Open add(Supplier<CompletableFuture<?>> end) {
         var added = new Open(end);
         open.add(added);

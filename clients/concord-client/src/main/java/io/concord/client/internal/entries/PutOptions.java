@@ -13,7 +13,7 @@ record PutOptions(TimeToLive ttl, io.concord.core.model.Tags tags) {
         var ttl = TimeToLive.DEFAULT;
         var tags = io.concord.core.model.Tags.NONE;
         for (var option : options) {
-            if (option instanceof Ttl given && ttl == TimeToLive.DEFAULT) {
+            if (option instanceof Ttl given && ttl.equals(TimeToLive.DEFAULT)) {
                 ttl = api.content(given);
             } else if (option instanceof Tags given && tags.isEmpty()) {
                 tags = api.content(given);
