@@ -3,11 +3,10 @@ package io.concord.it;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
-import io.concord.embedded.EmbeddedConcord;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.UnavailableException;
 import java.io.File;
 import java.io.IOException;
@@ -30,6 +29,7 @@ import javax.cache.Caching;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,12 +95,22 @@ class ClientJarIT {
     /** Compiles an application as a module, and returns the arguments with which {@code java} runs it. */
     private String[] module(Path source, List<String> required, Path... jars) throws IOException {
         var requires = required.stream().map(name -> "requires " + name + ";").collect(Collectors.joining());
-        var declaration = Files.writeString(directory.resolve("module-info.java"), "module application {" + requires + "}");
+        var declaration =
+                Files.writeString(directory.resolve("module-info.java"), "module application {" + requires + "}");
         var classes = directory.resolve("classes").toString();
         var compiler = ToolProvider.findFirst("javac").orElseThrow();
-        assertThat(compiler.run(System.out, System.err, "-d", classes, "-p", path(jars), declaration.toString(), source.toString()))
+        assertThat(compiler.run(
+                        System.out,
+                        System.err,
+                        "-d",
+                        classes,
+                        "-p",
+                        path(jars),
+                        declaration.toString(),
+                        source.toString()))
                 .isZero();
-        var main = "application/io.concord.it." + source.getFileName().toString().replace(".java", "");
+        var main =
+                "application/io.concord.it." + source.getFileName().toString().replace(".java", "");
         return new String[] {"-p", classes + File.pathSeparator + path(jars), "-m", main};
     }
 
@@ -147,7 +157,11 @@ class ClientJarIT {
             assertThat(manifest.getValue("Bundle-SymbolicName")).isEqualTo("io.concord.jcache");
             assertThat(manifest.getValue("Bundle-Version")).matches("\\d+\\.\\d+\\.\\d+(\\.[A-Za-z0-9_-]+)?");
             assertThat(packages(manifest.getValue("Export-Package")))
-                    .containsExactlyInAnyOrder("io.concord.client", "io.concord.client.config", "io.concord.jcache", "io.concord.jcache.api");
+                    .containsExactlyInAnyOrder(
+                            "io.concord.client",
+                            "io.concord.client.config",
+                            "io.concord.jcache",
+                            "io.concord.jcache.api");
             assertThat(manifest.getValue("Require-Capability"))
                     .contains("osgi.ee;filter:=\"(&(osgi.ee=JavaSE)(version=17))\"");
             assertThat(manifest.getValue("Provide-Capability"))
@@ -218,7 +232,9 @@ class ClientJarIT {
             assertThat(pages.stream().map(entry -> entry.getName()).filter(page -> page.endsWith("/ConcordCache.html")))
                     .isNotEmpty();
             assertThat(pages.stream().map(entry -> entry.getName()).filter(page -> page.matches(".*io/concord/.*html")))
-                    .allMatch(page -> page.matches(".*io/concord/(client|client/config|jcache/api)/(class-use/)?[^/]*"), "of the public packages");
+                    .allMatch(
+                            page -> page.matches(".*io/concord/(client|client/config|jcache/api)/(class-use/)?[^/]*"),
+                            "of the public packages");
         }
     }
 

@@ -9,7 +9,10 @@ final class ModularApplication {
     private ModularApplication() {}
 
     public static void main(String[] arguments) {
-        try (var concord = Concord.builder().endpoints(arguments[0]).token(() -> arguments[1]).connect();
+        try (var concord = Concord.builder()
+                        .endpoints(arguments[0])
+                        .token(() -> arguments[1])
+                        .connect();
                 var lock = concord.locks().acquire("nightly", Duration.ofSeconds(10))) {
             lock.guard(concord.entries()).put("report", "finished");
             var entry = concord.entries().get("report").orElseThrow();
