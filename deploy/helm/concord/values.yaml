@@ -2,7 +2,7 @@
 # ConfigMap" mean an object that you create in the namespace of the release.
 
 # Number of pods. Start with 3 or 5: the pods of the first installation get a vote. Pods that you add later are learners
-# until you promote them, see docs/operations.md.
+# until you promote them, see docs/kubernetes.md.
 replicas: 3
 
 image:

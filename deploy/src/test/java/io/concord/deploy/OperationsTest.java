@@ -2,6 +2,7 @@ package io.concord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,12 @@ import org.junit.jupiter.api.Test;
  * requests.
  */
 class OperationsTest {
-    private static final List<String> DOCUMENTS = List.of("docs/operations.md", "docs/troubleshooting.md");
+    private static final List<String> DOCUMENTS = List.of(
+            "docs/operations.md",
+            "docs/machines.md",
+            "docs/containers.md",
+            "docs/kubernetes.md",
+            "docs/troubleshooting.md");
     private static final Pattern FILE = Pattern.compile("(?<![\\w/.])(?:bin|clients|deploy|liberty-config)/[\\w./-]+");
     private static final Pattern REQUEST = Pattern.compile("(?:-X (\\w+) )?\\S*?(/(?:v1|health)/[\\w/.-]+)");
     private static final Pattern MADE = Pattern.compile(
@@ -26,7 +32,7 @@ class OperationsTest {
 
     @Test
     void every_file_in_a_command_exists_or_is_created_by_an_earlier_command() throws IOException {
-        var commands = commands("docs/operations.md");
+        var commands = commands();
 
         assertThat(commands).hasSizeGreaterThan(20);
         for (var command : commands) {
@@ -41,12 +47,13 @@ class OperationsTest {
 
     @Test
     void the_chart_accepts_the_values_of_every_helm_command() throws IOException {
-        var helm = commands("docs/operations.md").stream()
+        var helm = commands().stream()
                 .filter(command -> command.startsWith("helm "))
+                .sorted(Comparator.comparing(command -> !command.startsWith("helm install ")))
                 .toList();
 
         assertThat(helm).hasSizeGreaterThan(4);
-        // An upgrade keeps the values of earlier commands.
+        // The installation comes first, and an upgrade keeps the values of earlier commands.
         var template = ChartTest.template();
         for (var command : helm) {
             Project.matches("--set (\\S+?)=(\\S+)", command)
@@ -66,7 +73,7 @@ class OperationsTest {
 
     @Test
     void every_upgrade_command_uses_the_defaults_of_the_newer_chart() throws IOException {
-        assertThat(commands("docs/operations.md"))
+        assertThat(commands())
                 .filteredOn(command -> command.startsWith("helm upgrade "))
                 .hasSizeGreaterThan(4)
                 .allMatch(command -> command.contains(" --reset-then-reuse-values "));
@@ -75,7 +82,7 @@ class OperationsTest {
 
     @Test
     void the_upgrade_of_the_image_names_another_release_than_the_current_one() throws IOException {
-        var tags = commands("docs/operations.md").stream()
+        var tags = commands().stream()
                 .flatMap(command -> Project.matches("image\\.tag=(\\S+)", command).stream())
                 .map(tag -> tag.group(1))
                 .toList();
@@ -110,8 +117,12 @@ class OperationsTest {
                 .toList();
     }
 
-    private static List<String> commands(String document) throws IOException {
-        return Project.matches("(?s)^ *```sh\n(.*?)^ *```", Project.text(Project.HOME.resolve(document))).stream()
+    private static List<String> commands() throws IOException {
+        var text = new StringBuilder();
+        for (var document : DOCUMENTS) {
+            text.append(Project.text(Project.HOME.resolve(document)));
+        }
+        return Project.matches("(?s)^ *```sh\n(.*?)^ *```", text.toString()).stream()
                 .flatMap(block -> block.group(1).lines().map(String::strip))
                 .toList();
     }

@@ -49,7 +49,7 @@ class ArchiveIT {
     @Test
     void the_archive_runs_a_dev_cluster_and_refuses_to_start_a_node_without_settings() throws Exception {
         var ports = new FreePorts();
-        var steps = Runbook.of("docs/operations.md").blocks("The archive");
+        var steps = Runbook.of("docs/machines.md").blocks("The archive");
         // The build of this test has run this step.
         assertThat(steps.get(0)).containsExactly("./mvnw -DskipTests package");
         assertThat(Files.size(Archive.file())).isLessThan(BYTES_MAX);

@@ -22,7 +22,7 @@ class ComposeRunbookIT {
     private static final Pattern VARIABLE = Pattern.compile("^([A-Z_]+)=(.*)$", Pattern.MULTILINE);
 
     private final Path root = Clusters.emptied("compose");
-    private final Runbook operations = Runbook.of("docs/operations.md");
+    private final Runbook page = Runbook.of("docs/containers.md");
     private final StandIns programs = new StandIns(root.resolve("programs"));
     private final OperatorShell shell = new OperatorShell(root, programs);
     private @Nullable ContainerNodes nodes;
@@ -41,8 +41,8 @@ class ComposeRunbookIT {
     void the_documented_commands_build_an_image_and_start_and_restart_three_nodes() throws Exception {
         Runbook.copyDeploy(root);
         programs.program("podman", this::podman);
-        shell.run(operations.block("The image"));
-        var steps = operations.block("One machine: compose", 0);
+        shell.run(page.block("The image"));
+        var steps = page.block("Install");
         shell.run(steps.get(0));
         shell.run(steps.get(1));
         shell.replace("127.0.0.1:9443", "127.0.0.1:" + nodes().layout("n1").httpsPort());
@@ -50,7 +50,7 @@ class ComposeRunbookIT {
         assertThat(Client.json(status).getJsonArray("members")).hasSize(IDS.size());
 
         var before = nodes().key("admin-token");
-        shell.run(operations.block("One machine: compose", 1));
+        shell.run(page.block("Renew the tokens"));
         assertThat(nodes().key("admin-token")).isNotEqualTo(before);
         assertThat(Client.json(shell.run(steps.get(steps.size() - 1))).getJsonArray("members"))
                 .hasSize(IDS.size());

@@ -164,7 +164,10 @@ class DocumentsTest {
                 "docs/access.md",
                 "docs/command-line.md",
                 "docs/coordination.md",
-                "docs/operations.md")) {
+                "docs/operations.md",
+                "docs/machines.md",
+                "docs/containers.md",
+                "docs/kubernetes.md")) {
             var document = HOME.resolve(name);
             for (var match : matches(COMMAND, document)) {
                 assertThat(command(match.group(1))).isNotEmpty();

@@ -30,13 +30,12 @@ import org.junit.jupiter.api.Test;
 class KubernetesRunbookIT {
     private static final int MOST = 4;
     private static final Pattern SET = Pattern.compile("([^=]+)=(.*)");
-    private static final Pattern EXPORT = Pattern.compile("^export .*");
 
     private final Path root = Clusters.emptied("kubernetes");
     private final Path keys = Files.createDirectories(root.resolve("operator"));
     private final Pods pods = new Pods(root.resolve("pods"), MOST);
     private final StandIns programs = new StandIns(root.resolve("programs"));
-    private final Runbook operations = Runbook.of("docs/operations.md");
+    private final Runbook page = Runbook.of("docs/kubernetes.md");
     private final OperatorShell shell = new OperatorShell(keys, programs);
 
     KubernetesRunbookIT() throws IOException {}
@@ -69,7 +68,7 @@ class KubernetesRunbookIT {
 
     @Test
     void the_documented_commands_install_scale_repair_and_upgrade_a_cluster() throws Exception {
-        shell.run(operations.block("Kubernetes", 0));
+        shell.run(page.block("Install"));
         find(MOST - 1);
         assertThat(shell.run("bin/concord put greeting hello")).startsWith("revision ");
 
@@ -80,33 +79,32 @@ class KubernetesRunbookIT {
         assertThat(after).isNotEqualTo(before);
         assertThat(shell.run("bin/concord members")).contains(pods.address("concord-2"));
 
-        askFromOutside(operations.block("Kubernetes", 2));
-        shell.run(operations.block("Kubernetes", 3));
-        shell.run(operations.block("Kubernetes", 4));
+        askFromOutside(page.block("Check the cluster", 0));
+        shell.run(page.block("Check the cluster", 1));
+        shell.run(page.block("Nightly backups"));
         assertThat(pods.address("concord-2"))
                 .as("backups by the clock restart nobody")
                 .isEqualTo(after);
 
         find(MOST);
-        shell.run(operations.block("Grow"));
+        shell.run(page.block("Grow"));
         assertThat(voters()).hasSize(MOST);
 
-        shell.run(operations.block("Shrink"));
+        shell.run(page.block("Shrink"));
         find(MOST - 1);
         assertThat(voters()).hasSize(MOST - 1);
 
-        shell.run(operations.block("Enlarge a disk"));
+        shell.run(page.block("Enlarge a disk"));
         runInlineCommands();
-        shell.run(operations.block("Replace a disk"));
+        shell.run(page.block("Replace a disk"));
         assertThat(voters()).hasSize(MOST - 1);
 
-        var upgrade = operations.blocks("Upgrade, and restart");
-        shell.run(upgrade.get(upgrade.size() - 2));
-        shell.run(upgrade.get(upgrade.size() - 1));
+        shell.run(page.block("Upgrade, and restart", 0));
+        shell.run(page.block("Upgrade, and restart", 1));
         shell.run("bin/concord upgrade check --wait 4m");
         assertThat(shell.run("bin/concord get greeting")).isEqualTo("hello");
 
-        shell.run(operations.block("Create the cluster again", 3));
+        shell.run(page.block("Create the cluster again"));
         assertThat(voters()).hasSize(MOST - 1);
         assertThat(shell.tryOut("bin/concord get greeting").exitCode()).isEqualTo(7);
     }
@@ -134,12 +132,12 @@ class KubernetesRunbookIT {
 
     @Test
     void the_documented_manifests_install_a_cluster_without_helm() throws Exception {
-        var founding = operations.block("Kubernetes", 0).stream()
+        var founding = page.block("Install").stream()
                 .filter(line -> line.startsWith("kubectl ") && !line.contains("rollout"))
                 .toList();
         shell.run(founding);
 
-        shell.run(operations.block("Kubernetes", 1));
+        shell.run(page.block("Without Helm"));
         find(MOST - 1);
 
         assertThat(voters()).hasSize(MOST - 1);
@@ -155,19 +153,14 @@ class KubernetesRunbookIT {
                 .toList();
     }
 
-    /** Exports the variables of the document, with the endpoints of this many pods. */
+    /** Exports the variables of the command line, with the endpoints of this many pods. */
     private void find(int count) throws IOException {
-        var export = operations.block("Check the cluster").get(0);
-        assertThat(export).matches(EXPORT);
         var endpoints = IntStream.range(0, count)
                 .mapToObj(
                         i -> "https://127.0.0.1:" + pods.layout("concord-" + i).httpsPort())
                 .toList();
-        var here = export.replace("https://n1:9443,https://n2:9443,https://n3:9443", String.join(",", endpoints))
-                .replace("/etc/concord/admin.token", keys.resolve("admin-token").toString())
-                .replace("/etc/concord/ca.pem", keys.resolve("ca.pem").toString());
-        assertThat(here).contains(endpoints).doesNotContain("/etc/concord");
-        shell.run(here);
+        shell.run("export CONCORD_ENDPOINTS=" + String.join(",", endpoints) + " CONCORD_TOKEN_FILE="
+                + keys.resolve("admin-token") + " CONCORD_CA_FILE=" + keys.resolve("ca.pem"));
     }
 
     private void helm(List<String> arguments) throws Exception {

@@ -45,7 +45,7 @@ class MachinesRunbookIT {
     private final Path root = Clusters.emptied("machines");
     private final TestCertificates forClients = new TestCertificates("clients trust it");
     private final Map<String, SystemdMachine> machines = new LinkedHashMap<>();
-    private final Runbook operations = Runbook.of("docs/operations.md");
+    private final Runbook page = Runbook.of("docs/machines.md");
     private final StandIns programs = new StandIns(root.resolve("programs"));
     private String current = "";
 
@@ -93,14 +93,14 @@ class MachinesRunbookIT {
             install(id);
         }
         var shell = operator();
-        shell.run(operations.block("Check the cluster").get(0));
+        shell.run(page.block("Check the cluster").get(0));
         await().atMost(Clusters.START_TIMEOUT)
                 .until(() -> shell.tryOut("bin/concord status").exitCode() == 0);
         for (var machine : machines.values()) {
             machine.configure(Map.of("CONCORD_CLUSTER_BOOTSTRAP", "false"));
         }
-        assertThat(shell.run(operations.block("Check the cluster"))).contains(IDS);
-        shell.run(operations.block("Monitor"));
+        assertThat(shell.run(page.block("Check the cluster"))).contains(IDS);
+        shell.run(Runbook.of("docs/operations.md").block("Monitor"));
         askByProfile();
 
         assertThat(shell.run("bin/concord put greeting hello")).startsWith("revision ");
@@ -145,7 +145,7 @@ class MachinesRunbookIT {
 
     private void install(String id) throws Exception {
         var machine = machine(id);
-        var steps = operations.blocks("Machines: systemd");
+        var steps = page.blocks("Install");
         current = id;
         var shell = machine.shell(shell(Clusters.projectHome()));
         shell.run(steps.get(0));
@@ -255,7 +255,7 @@ class MachinesRunbookIT {
     }
 
     private void upgrade(OperatorShell shell) throws IOException {
-        var steps = operations.blocks("Upgrade, and restart");
+        var steps = page.blocks("Upgrade, and restart");
         var status = Client.json(shell.run("bin/concord status --output json"));
         var leader = status.getString("leader");
         var order = new ArrayList<>(IDS);
@@ -269,7 +269,7 @@ class MachinesRunbookIT {
                 shell.run(steps.get(1));
             }
             on(id, List.of("systemctl stop concord"));
-            on(id, operations.block("Machines: systemd", 1));
+            on(id, page.block("Install", 1));
             on(id, List.of("systemctl start concord"));
         }
         shell.run(steps.get(0).get(0));
@@ -277,7 +277,7 @@ class MachinesRunbookIT {
     }
 
     private void createAgain(OperatorShell operator) throws IOException {
-        var steps = operations.blocks("Create the cluster again");
+        var steps = page.blocks("Create the cluster again");
         on("n1", steps.get(0));
         for (var step : List.of(steps.get(1), List.of("systemctl start concord"))) {
             for (var id : IDS) {
