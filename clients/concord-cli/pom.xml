@@ -28,6 +28,13 @@
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-raft</artifactId>
+      <exclusions>
+        <!-- The command line only reads the storage. -->
+        <exclusion>
+          <groupId>org.jgroups</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Sends the requests, and holds the locks of 'concord lock' and 'concord elect'. -->
     <dependency>

@@ -45,12 +45,6 @@
       <artifactId>concord-server-war</artifactId>
       <classifier>classes</classifier>
       <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.jgroups</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.tomcat.embed</groupId>
@@ -155,6 +149,19 @@
               <outputDirectory>${server.directory}</outputDirectory>
             </configuration>
           </execution>
+          <!-- Only the interfaces of JGroups-raft, because the only member needs no channel. -->
+          <execution>
+            <id>raft</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>org.jgroups</includeGroupIds>
+              <includes>**/raft/Settable.class,**/raft/StateMachine.class,**/raft/Options.class,**/raft/DynamicMembership.class,**/raft/RaftLeaderException.class,**/util/Streamable.class,**/util/SizeStreamable.class</includes>
+              <outputDirectory>${server.directory}</outputDirectory>
+            </configuration>
+          </execution>
           <execution>
             <id>licences</id>
             <phase>process-classes</phase>
@@ -162,7 +169,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>${server.libraries}</includeArtifactIds>
+              <includeArtifactIds>${server.libraries},jgroups,jgroups-raft</includeArtifactIds>
               <includes>META-INF/LICENSE*,META-INF/NOTICE*</includes>
               <outputDirectory>${project.build.outputDirectory}/META-INF/licences</outputDirectory>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>

@@ -18,6 +18,11 @@
       <groupId>io.concord</groupId>
       <artifactId>concord-core</artifactId>
     </dependency>
+    <!-- For its interface StateMachine. -->
+    <dependency>
+      <groupId>org.jgroups</groupId>
+      <artifactId>jgroups-raft</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,8 @@
 package io.concord.server;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -7,9 +10,14 @@ import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.concord.raft.replica.Replica;
 import jakarta.json.Json;
 import jakarta.json.spi.JsonProvider;
 import jakarta.json.stream.JsonCollectors;
+import org.jgroups.protocols.raft.RaftLeaderException;
+import org.jgroups.raft.Options;
+import org.jgroups.raft.Settable;
+import org.jgroups.raft.StateMachine;
 import org.junit.jupiter.api.Test;
 
 /** Allowed dependencies between the packages of the server. */
@@ -29,11 +37,29 @@ class ServerArchitectureTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("io.concord.server.raft..")
-                .or()
-                .resideInAPackage("..raft.requests..")
+                .and()
+                .resideOutsideOfPackage("io.concord.raft.replica")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.jgroups..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void requests_reach_the_cluster_only_through_the_interface_of_jgroups_raft() {
+        noClasses()
+                .that()
+                .resideInAPackage("..raft.requests..")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("org.jgroups..", "io.concord.raft..", "..raft.peers..")
+                        .and(not(belongToAnyOf(Settable.class, Options.class, RaftLeaderException.class))))
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("..raft.member..", "io.concord.raft..")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(Replica.class)
                 .check(CLASSES);
     }
 
@@ -164,15 +190,8 @@ class ServerArchitectureTest {
                 .that()
                 .resideInAnyPackage("..raft.consensus..", "..raft.replica..", "..raft.storage..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "org.jgroups..",
-                        "io.concord.server.raft",
-                        "..raft.node..",
-                        "..raft.peers..",
-                        "..raft.requests..",
-                        "..raft.stack..",
-                        "io.concord.server.service..")
+                .dependOnClassesThat(resideInAnyPackage("org.jgroups..", "io.concord.server..")
+                        .and(not(belongToAnyOf(StateMachine.class))))
                 .check(CLASSES);
         noClasses()
                 .that()

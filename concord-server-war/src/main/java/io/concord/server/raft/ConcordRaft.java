@@ -1,76 +1,68 @@
 package io.concord.server.raft;
 
-import io.concord.core.format.Format;
-import io.concord.raft.consensus.Envelope;
-import io.concord.raft.consensus.EnvelopeCodec;
+import io.concord.core.format.FormatVersions;
+import io.concord.raft.consensus.Entry;
+import io.concord.raft.consensus.Settings;
+import io.concord.raft.replica.ReplicaStatus;
+import io.concord.raft.storage.DurableStorage;
+import io.concord.raft.storage.FileDisk;
 import io.concord.server.config.HostPort;
+import io.concord.server.raft.member.FailStop;
+import io.concord.server.raft.member.MemberObserver;
+import io.concord.server.raft.member.MemberSetup;
+import io.concord.server.raft.member.RaftMember;
+import io.concord.server.raft.peers.Dialect;
+import io.concord.server.raft.peers.PeerChannel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.ObjLongConsumer;
+import java.util.function.ToLongFunction;
 import org.jgroups.Address;
-import org.jgroups.BytesMessage;
 import org.jgroups.Event;
 import org.jgroups.Message;
 import org.jgroups.View;
 import org.jgroups.annotations.MBean;
 import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.protocols.raft.RAFT;
-import org.jgroups.protocols.raft.Role;
+import org.jgroups.protocols.raft.election.BaseElection;
 import org.jgroups.raft.Options;
-import org.jgroups.raft.util.Utils;
+import org.jgroups.raft.StateMachine;
 import org.jgroups.stack.IpAddress;
-import org.jgroups.util.ExtendedUUID;
 import org.jgroups.util.MessageBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol that connects Concord's consensus to the JGroups stack. It extends the protocol of JGroups-raft and replaces
- * everything in it that decides: JGroups-raft's own handling of terms, votes, entries and reads does not run. It carries messages
- * between the replicas without waiting and without guaranteeing delivery, because the consensus algorithm itself deals with loss,
- * repetition and order. It also tells the replica which members can be reached.
+ * The {@code RAFT} protocol of JGroups-raft with Concord's election, replication and log. It runs any {@link StateMachine} behind
+ * a {@code RaftHandle}, and replaces {@code RAFT}, {@code ELECTION} and {@code REDIRECT} in a stack. {@link RaftMember} describes
+ * the operations.
+ *
+ * <p>A Concord node {@linkplain #open opens} it with its own storage. Otherwise it keeps its files below {@code log_dir} until the
+ * channel closes, and reads {@code raft_id}, {@code members}, {@code log_prefix} and {@code max_log_size}. It always syncs. It has no
+ * {@code Log} of the library, so {@link #log} is null. Other messages on the channel must not have the flag {@code NO_FC}.
  */
 @MBean(description = "Raft consensus of Concord")
 public final class ConcordRaft extends RAFT {
-    private static final System.Logger LOG = System.getLogger(ConcordRaft.class.getName());
+    private static final long ELECTION_MILLIS = 1_000;
 
     static {
         ClassConfigurator.add(ConsensusHeader.MAGIC_ID, ConsensusHeader.class);
     }
 
-    /** Handles messages and views. Called on JGroups' threads, so it must not wait. */
-    public interface Receiver {
-        /**
-         * Handles a message from another member.
-         *
-         * @param formatLevel the highest format level that the sender reads
-         */
-        void onMessage(Envelope envelope, int formatLevel);
+    private final RoleListeners roles = new RoleListeners();
+    private volatile FormatVersions versions = FormatVersions.CURRENT;
+    private volatile @Nullable MemberLink link;
 
-        /**
-         * Handles a new view.
-         *
-         * @param formatLevels the Raft ids of all other members in the view, with the highest format level that each reads
-         */
-        void onView(Map<String, Integer> formatLevels);
-
-        /** Returns the current state of this member. */
-        MemberState memberState();
-    }
-
-    /** The state of this member, as shown by JGroups' own tools. */
-    public record MemberState(
-            String role, @Nullable String leader, long term, long commitIndex, long lastIndex, List<String> voters) {
-        static final MemberState NONE = new MemberState("Follower", null, 0, 0, 0, List.of());
-    }
-
-    private final Map<String, Address> addresses = new ConcurrentHashMap<>();
-    private volatile @Nullable Receiver receiver;
-    private volatile @Nullable Dialect dialect;
+    // Guarded by this.
+    private boolean started;
+    private @Nullable DurableStorage ownStorage;
 
     /** Called by JGroups when it reads the stack. */
     public ConcordRaft() {
@@ -78,75 +70,120 @@ public final class ConcordRaft extends RAFT {
     }
 
     /**
-     * Sets the receiver and the formats of messages, and announces the formats that this member reads. Must be called before the
-     * channel connects.
+     * Restores the state machine from the caller's storage. The caller starts and closes the member. Must be called after the
+     * state machine is set, and before the channel connects.
      */
-    public void bind(Receiver newReceiver, Dialect newDialect) {
-        receiver = newReceiver;
-        dialect = newDialect;
-        var newest = newDialect.versions().newestLevel();
-        getProtocolStack().getChannel().addAddressGenerator(() -> Dialect.address(newest));
-    }
-
-    /** Sends a message, or drops it if the destination was never seen. Never waits. */
-    public void send(Envelope envelope) {
-        var destination = addresses.get(envelope.to());
-        if (destination != null) {
-            var version = dialect().versions().at(dialect().levelFor(destination), Format.RAFT_MESSAGE);
-            down_prot.down(new BytesMessage(destination, EnvelopeCodec.encode(envelope, version))
-                    .putHeader(id, ConsensusHeader.INSTANCE)
-                    .setFlag(Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
-        }
-    }
-
-    /** Returns the address at which a member was last seen; null if never. */
-    public @Nullable Address addressOf(@Nullable String memberId) {
-        if (memberId == null) {
-            return null;
-        }
-        return memberId.equals(raft_id) ? local_addr : addresses.get(memberId);
+    public RaftMember open(MemberSetup setup) {
+        var opened = new MemberLink(this, setup, roles::changed);
+        versions = setup.versions();
+        link = opened;
+        return opened.member();
     }
 
     /** Returns where the transport saw a member last; empty if the member was never seen, or not for a long time. */
     public Optional<HostPort> seenAt(String memberId) {
-        var address = addressOf(memberId);
+        var address = opened().addressOf(memberId);
         return address != null
                         && down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, address)) instanceof IpAddress place
                 ? Optional.of(HostPort.of(place.getIpAddress(), place.getPort()))
                 : Optional.empty();
     }
 
+    // ---- Life cycle ----
+
     @Override
-    public void start() {
-        Objects.requireNonNull(receiver, "bind first");
+    public void init() throws Exception {
+        super.init();
+        stack.getChannel().addAddressGenerator(() -> Dialect.address(versions.newestLevel()));
+    }
+
+    @Override
+    public synchronized void start() {
+        if (stack.findProtocol(BaseElection.class) != null) {
+            throw new IllegalStateException(
+                    "ConcordRaft has its own election; remove ELECTION or ELECTION2 from the stack");
+        }
+        started = true;
+        openOwnStorage();
+    }
+
+    @Override
+    public synchronized RAFT stateMachine(StateMachine machine) {
+        if (link != null) {
+            throw new IllegalStateException("the state machine is in use already; give each one a channel of its own");
+        }
+        state_machine = machine;
+        openOwnStorage();
+        return this;
+    }
+
+    /** Starts a member without a node around it, as soon as the channel and the state machine are both there. */
+    private void openOwnStorage() {
+        if (link != null || !started || state_machine == null) {
+            return;
+        }
+        log_name = createLogName(log_prefix == null ? raft_id : log_prefix, "concord");
+        var founders = super.members();
+        var origin = new DurableStorage.Origin(raft_id, UUID.randomUUID(), founders.contains(raft_id));
+        try {
+            var storage = DurableStorage.open(new FileDisk(Path.of(log_name)), origin, DurableStorage.Options.DEFAULT);
+            ownStorage = storage;
+            var failStop = new FailStop(stack.getChannel()::close);
+            open(new MemberSetup(
+                            storage,
+                            founders,
+                            Settings.of(ELECTION_MILLIS),
+                            max_log_size,
+                            versions,
+                            ForkJoinPool.commonPool(),
+                            failStop,
+                            new MemberObserver() {}))
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the log in " + log_name + " cannot be used", e);
+        }
+        if (view != null) {
+            handleView(view);
+        }
     }
 
     @Override
     public void stop() {
-        addresses.clear();
+        Optional.ofNullable(link).ifPresent(MemberLink::disconnected);
     }
 
     @Override
-    public @Nullable Object up(Message message) {
-        if (message.getHeader(id) == null) {
-            return up_prot.up(message);
+    public synchronized void destroy() {
+        if (ownStorage != null) {
+            Optional.ofNullable(link).ifPresent(opened -> opened.member().close());
+            ownStorage.close();
+            ownStorage = null;
         }
-        receive(message);
-        return null;
+    }
+
+    // ---- Messages and views ----
+
+    @Override
+    public @Nullable Object up(Message message) {
+        return received(message) ? null : up_prot.up(message);
     }
 
     @Override
     public void up(MessageBatch batch) {
-        for (var messages = batch.iterator(); messages.hasNext(); ) {
-            var message = messages.next();
-            if (message.getHeader(id) != null) {
-                messages.remove();
-                receive(message);
-            }
-        }
+        batch.removeIf(this::received, true);
         if (!batch.isEmpty()) {
             up_prot.up(batch);
         }
+    }
+
+    /** Takes a message if it belongs to this protocol. Without a state machine it is lost. */
+    private boolean received(Message message) {
+        var isOwn = message.getHeader(id) != null || PeerChannel.carries(message);
+        var opened = link;
+        if (isOwn && opened != null) {
+            opened.receive(message);
+        }
+        return isOwn;
     }
 
     @Override
@@ -156,171 +193,133 @@ public final class ConcordRaft extends RAFT {
     }
 
     @Override
-    public Object up(Event event) {
-        if (event.getType() == Event.VIEW_CHANGE) {
-            handleView(event.getArg());
-        }
-        return up_prot.up(event);
+    public synchronized void handleView(View newView) {
+        view = newView;
+        Optional.ofNullable(link).ifPresent(opened -> opened.onView(newView));
+    }
+
+    // ---- Operations ----
+
+    @Override
+    public CompletableFuture<byte @Nullable []> setAsync(
+            byte[] buffer, int offset, int length, @Nullable Options options) {
+        return opened().member().setAsync(buffer, offset, length, options);
     }
 
     @Override
-    public void handleView(View newView) {
-        view = newView;
-        var formatLevels = new HashMap<String, Integer>();
-        for (var address : newView.getMembers()) {
-            var memberId = Utils.extractRaftId(address);
-            if (memberId != null && !address.equals(local_addr)) {
-                addresses.put(memberId, address);
-                formatLevels.put(memberId, Dialect.announcedBy(address));
-            }
+    public CompletableFuture<byte @Nullable []> setAsync(
+            byte[] buffer, int offset, int length, boolean internal, @Nullable Options options) {
+        if (internal) {
+            throw new IllegalArgumentException("an internal command was refused; use addServer or removeServer");
         }
-        bound().onView(formatLevels);
+        return setAsync(buffer, offset, length, options);
     }
 
-    private void receive(Message message) {
-        try {
-            var envelope = EnvelopeCodec.decode(
-                    message.getArray(),
-                    message.getOffset(),
-                    message.getLength(),
-                    dialect().versions());
-            if (!isFrom(envelope.from(), message.src())) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "ignoring a consensus message from {0}, which claims to come from member {1}",
-                        message.src(),
-                        envelope.from());
-            } else if (envelope.to().equals(raft_id)) {
-                addresses.put(envelope.from(), message.src());
-                bound().onMessage(envelope, Dialect.announcedBy(message.src()));
-            }
-        } catch (RuntimeException e) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "consensus message from " + message.src() + " was not understood and is ignored",
-                    e);
+    @Override
+    public CompletableFuture<byte @Nullable []> getAsync(
+            byte[] buffer, int offset, int length, @Nullable Options options) {
+        return opened().member().getAsync(buffer, offset, length, options);
+    }
+
+    @Override
+    public CompletableFuture<byte @Nullable []> addServer(String name) {
+        return opened().member().addServer(name);
+    }
+
+    @Override
+    public CompletableFuture<byte @Nullable []> removeServer(String name) {
+        return opened().member().removeServer(name);
+    }
+
+    @Override
+    public CompletableFuture<Void> snapshotAsync() {
+        return opened().member().snapshot().thenAccept(index -> {});
+    }
+
+    /** The listener runs on the replica's thread, so it must not wait. A candidate counts as a follower. */
+    @Override
+    public RAFT addRoleListener(RoleChange listener) {
+        roles.add(listener);
+        return this;
+    }
+
+    @Override
+    public RAFT remRoleListener(RoleChange listener) {
+        roles.remove(listener);
+        return this;
+    }
+
+    private MemberLink opened() {
+        var opened = link;
+        if (opened == null) {
+            throw new IllegalStateException(
+                    "ConcordRaft does not run yet; set a state machine and connect the channel");
         }
+        return opened;
     }
 
-    /**
-     * Returns whether the sender of a message is the member that the message names. Otherwise a member could redirect messages
-     * for another member to itself.
-     */
-    private static boolean isFrom(String memberId, Address source) {
-        return source instanceof ExtendedUUID && memberId.equals(Utils.extractRaftId(source));
-    }
-
-    private Receiver bound() {
-        return Objects.requireNonNull(receiver, "bind first");
-    }
-
-    private Dialect dialect() {
-        return Objects.requireNonNull(dialect, "bind first");
-    }
-
-    private MemberState memberState() {
-        var current = receiver;
-        return current == null ? MemberState.NONE : current.memberState();
-    }
-
-    // ---- Values for JGroups' tools ----
+    // ---- State ----
 
     @Override
     public String role() {
-        return memberState().role();
+        return roles.current().name();
     }
 
     @Override
     public @Nullable Address leader() {
-        return addressOf(memberState().leader());
-    }
-
-    @Override
-    public boolean isLeader() {
-        return raft_id != null && raft_id.equals(memberState().leader());
+        return Optional.ofNullable(link)
+                .map(opened -> opened.member().leader())
+                .map(id -> opened().addressOf(id))
+                .orElse(null);
     }
 
     @Override
     public long currentTerm() {
-        return memberState().term();
+        return figure(ReplicaStatus::term);
     }
 
     @Override
     public long commitIndex() {
-        return memberState().commitIndex();
+        return figure(ReplicaStatus::commitIndex);
     }
 
     @Override
     public long lastAppended() {
-        return memberState().lastIndex();
+        return figure(ReplicaStatus::lastIndex);
     }
 
+    /** Returns the number of entries after the newest snapshot. */
+    @Override
+    public long logSize() {
+        return figure(status -> status.lastIndex() - status.snapshotIndex());
+    }
+
+    private long figure(ToLongFunction<ReplicaStatus> figure) {
+        var opened = link;
+        return opened == null ? 0 : figure.applyAsLong(opened.member().status());
+    }
+
+    /** Entries of the protocol itself have no command. Must not be called by the state machine or a listener. */
+    @Override
+    public void logEntries(ObjLongConsumer<LogEntry> action) {
+        for (var entry : opened().member().log().join()) {
+            action.accept(
+                    new LogEntry(entry.term(), entry.kind() == Entry.Kind.COMMAND ? entry.data() : null),
+                    entry.index());
+        }
+    }
+
+    /** Returns the voters in the log or, before the log has any, the configured members. */
     @Override
     public List<String> members() {
-        // Before the log contains any voters, the configured members.
-        var voters = memberState().voters();
+        var voters = link == null
+                ? List.<String>of()
+                : opened().member().status().membership().voterIds();
         return voters.isEmpty() ? new ArrayList<>(super.members()) : voters;
     }
 
     @Override
     public int majority() {
         return members().size() / 2 + 1;
-    }
-
-    // ---- Operations of JGroups-raft that would bypass the replica ----
-
-    @Override
-    public CompletableFuture<byte[]> setAsync(byte[] buffer, int offset, int length, Options options) {
-        throw notHere("writes go through the replica");
-    }
-
-    @Override
-    public CompletableFuture<byte[]> setAsync(
-            byte[] buffer, int offset, int length, boolean internal, Options options) {
-        throw notHere("writes go through the replica");
-    }
-
-    @Override
-    public CompletableFuture<byte[]> getAsync(byte[] buffer, int offset, int length, Options options) {
-        throw notHere("reads go through the replica's read rounds; those of JGroups-raft are stale and lose writes");
-    }
-
-    @Override
-    public CompletableFuture<byte[]> addServer(String name) {
-        throw notHere("change the membership through the HTTP interface of the cluster");
-    }
-
-    @Override
-    public CompletableFuture<byte[]> removeServer(String name) {
-        throw notHere("change the membership through the HTTP interface of the cluster");
-    }
-
-    @Override
-    public CompletableFuture<Void> snapshotAsync() {
-        throw notHere("create snapshots through the HTTP interface of the cluster");
-    }
-
-    @Override
-    public long createNewTerm() {
-        throw notHere("only an election begins a new term");
-    }
-
-    @Override
-    public RAFT setLeaderAndTerm(@Nullable Address leader, long term) {
-        throw notHere("only an election determines the leader");
-    }
-
-    @Override
-    public int trySetLeaderAndTerm(@Nullable Address leader, long term) {
-        throw notHere("only an election determines the leader");
-    }
-
-    @Override
-    protected RAFT changeRole(Role role) {
-        throw notHere("only an election determines the leader");
-    }
-
-    private static UnsupportedOperationException notHere(String instead) {
-        return new UnsupportedOperationException(instead);
     }
 }

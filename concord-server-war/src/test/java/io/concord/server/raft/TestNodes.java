@@ -29,9 +29,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jgroups.raft.Options;
+import org.jgroups.raft.Settable;
 
 /** Configurations of nodes on loopback with free ports and data under {@code target}. */
 public final class TestNodes {
@@ -68,6 +72,21 @@ public final class TestNodes {
             @Override
             public Optional<String> failure() {
                 return failure.get();
+            }
+        };
+    }
+
+    /** Returns the way to a leader that answers commands like this. It takes no queries. */
+    public static Settable leader(Function<byte[], CompletableFuture<byte[]>> answers) {
+        return new Settable() {
+            @Override
+            public CompletableFuture<byte[]> setAsync(byte[] command, int offset, int length, Options options) {
+                return answers.apply(command);
+            }
+
+            @Override
+            public CompletableFuture<byte[]> getAsync(byte[] query, int offset, int length, Options options) {
+                throw new AssertionError("reads go through the barrier");
             }
         };
     }

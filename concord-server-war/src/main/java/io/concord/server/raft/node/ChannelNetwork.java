@@ -1,16 +1,15 @@
 package io.concord.server.raft.node;
 
-import io.concord.raft.consensus.Envelope;
 import io.concord.server.config.HostPort;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.ConcordRaft;
-import io.concord.server.raft.Dialect;
-import io.concord.server.raft.peers.PeerMessageSender;
-import io.concord.server.raft.peers.PeerRecipient;
+import io.concord.server.raft.member.MemberSetup;
 import io.concord.server.raft.stack.ClusterChannel;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import org.jgroups.JChannel;
+import org.jgroups.raft.RaftHandle;
+import org.jgroups.raft.StateMachine;
 
 /** Connects a node to the other members by a JGroups channel. */
 final class ChannelNetwork implements MemberNetwork {
@@ -28,24 +27,14 @@ final class ChannelNetwork implements MemberNetwork {
     }
 
     @Override
-    public void send(Envelope envelope) {
-        protocol.send(envelope);
-    }
-
-    @Override
-    public PeerMessageSender sender(Dialect dialect) {
-        return new PeerMessageSender(channel, dialect, protocol::addressOf);
+    public Opened open(MemberSetup setup, StateMachine store) {
+        var handle = new RaftHandle(channel, store);
+        return new Opened(protocol.open(setup), handle, handle.raft());
     }
 
     @Override
     public Optional<HostPort> seenAt(String memberId) {
         return protocol.seenAt(memberId);
-    }
-
-    @Override
-    public void bind(Dialect dialect, Recipients to) {
-        protocol.bind(to.inbox(), dialect);
-        channel.setReceiver(new PeerRecipient(dialect, sender(dialect), to.submitter(), to.pings(), to.reports()));
     }
 
     @Override

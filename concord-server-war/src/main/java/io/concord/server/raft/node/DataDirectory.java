@@ -2,29 +2,22 @@ package io.concord.server.raft.node;
 
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
-import io.concord.raft.consensus.Consensus;
-import io.concord.raft.consensus.Self;
-import io.concord.raft.consensus.Settings;
-import io.concord.raft.replica.Host;
-import io.concord.raft.replica.Replica;
-import io.concord.raft.replica.StateMachine;
 import io.concord.raft.storage.Disk;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FileDisk;
 import io.concord.raft.storage.ForeignDataException;
 import io.concord.raft.storage.StorageDamagedException;
-import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.NodeStartException;
+import io.concord.server.raft.member.NewerFormatException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.security.SecureRandom;
-import java.util.List;
 import java.util.UUID;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /** Opens the data directory of a node and restores its replica, or explains why that is not possible. */
 final class DataDirectory {
@@ -76,28 +69,16 @@ final class DataDirectory {
     }
 
     /**
-     * Restores the replica of a node.
+     * Restores the member of a node.
      *
-     * @param formatLevel the highest format level that this release reads
      * @throws NodeStartException if the data is damaged, or if this release cannot read it
      */
-    static Replica restore(
-            NodeConfig config,
-            DurableStorage storage,
-            Settings settings,
-            int formatLevel,
-            StateMachine machine,
-            Host host) {
-        var identity = storage.identity();
-        var founders =
-                identity.founder() ? config.members().stream().map(Member::id).toList() : List.<String>of();
-        var self = new Self(config.nodeId(), identity.incarnation(), identity.clusterId(), formatLevel, founders);
-        var random = new SecureRandom();
-        var consensus = new Consensus(settings, self, storage, random, ReplicaThread.nowMillis());
-        requireReadable(consensus.membership().formatLevel(), formatLevel, config);
+    static <T> T restore(NodeConfig config, Supplier<T> member) {
         try {
-            return new Replica(
-                    consensus, storage, machine, host, settings, snapshotLogBytes(config), random.nextLong());
+            return member.get();
+        } catch (NewerFormatException e) {
+            throw new NodeStartException(e.getMessage() + ", so it cannot read what is in " + config.dataDir()
+                    + ". Start the release that ran here before, or a newer one");
         } catch (FormatException e) {
             throw new NodeStartException(
                     "the state in " + config.dataDir() + " cannot be restored: " + e.getMessage()
@@ -106,14 +87,6 @@ final class DataDirectory {
                     e);
         } catch (StorageDamagedException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    private static void requireReadable(int written, int read, NodeConfig config) {
-        if (written > read) {
-            throw new NodeStartException("the cluster of node " + config.nodeId() + " is at level " + written
-                    + " of its formats, and this release reads up to level " + read + ", so it cannot read what is in "
-                    + config.dataDir() + ". Start the release that ran here before, or a newer one");
         }
     }
 

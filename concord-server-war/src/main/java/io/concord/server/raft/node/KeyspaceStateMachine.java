@@ -1,26 +1,34 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.command.ReplyCodec;
 import io.concord.core.format.Format;
-import io.concord.core.operation.Reply;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
-import io.concord.raft.replica.StateMachine;
+import io.concord.raft.replica.TimedStateMachine;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Formats;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the encoded commands of the log to the keyspace. If a command cannot be applied (an unknown format, a defect), an
  * exception stops the node; otherwise this replica would differ from the others.
  */
-final class KeyspaceStateMachine implements StateMachine {
+final class KeyspaceStateMachine implements TimedStateMachine {
     private final Keyspace keyspace;
     private final Formats formats;
     private final AppliedTime time;
     private final LongConsumer applyNanos;
+    private long timeMillis;
+    private int formatLevel = FormatLevel.FIRST;
 
     KeyspaceStateMachine(Keyspace keyspace, Formats formats, AppliedTime time, LongConsumer applyNanos) {
         this.keyspace = keyspace;
@@ -30,27 +38,43 @@ final class KeyspaceStateMachine implements StateMachine {
     }
 
     @Override
-    public Reply apply(long index, long timeMillis, byte[] command) {
+    public void advance(long index, long newTimeMillis, int newFormatLevel) {
+        timeMillis = newTimeMillis;
+        formatLevel = newFormatLevel;
+        time.applied(timeMillis);
+    }
+
+    /** Returns the encoded reply, or null if no caller waits on this member. */
+    @Override
+    public byte @Nullable [] apply(byte[] data, int offset, int length, boolean answers) {
         var start = System.nanoTime();
-        var applied = keyspace.apply(timeMillis, formats.decoder().apply(command));
-        time.applied(timeMillis);
+        var command = length == data.length ? data : Arrays.copyOfRange(data, offset, offset + length);
+        var reply = keyspace.apply(timeMillis, formats.decoder().apply(command)).reply();
         applyNanos.accept(System.nanoTime() - start);
-        return applied.reply();
+        return answers ? ReplyCodec.encode(reply, formats.versions().at(formatLevel, Format.REPLY)) : null;
     }
 
     @Override
-    public void pass(long timeMillis) {
-        time.applied(timeMillis);
+    public Frozen freeze(int level) {
+        return new FrozenView(keyspace.view(), formats.versions().at(level, Format.SNAPSHOT));
     }
 
     @Override
-    public Frozen freeze(int formatLevel) {
-        return new FrozenView(keyspace.view(), formats.versions().at(formatLevel, Format.SNAPSHOT));
+    public void writeContentTo(DataOutput out) throws IOException {
+        var frozen = freeze(formats.versions().newestLevel());
+        if (out instanceof OutputStream stream) {
+            frozen.writeTo(stream);
+        } else {
+            var bytes = new ByteArrayOutputStream();
+            frozen.writeTo(bytes);
+            out.write(bytes.toByteArray());
+        }
     }
 
+    /** Needs an input that is an {@link InputStream}, too, as those of the JDK and of JGroups are. */
     @Override
-    public void restore(InputStream in) throws IOException {
-        keyspace.restore(in, formats.versions());
+    public void readContentFrom(DataInput in) throws IOException {
+        keyspace.restore((InputStream) in, formats.versions());
         time.applied(keyspace.view().timeMillis());
     }
 

@@ -1,38 +1,35 @@
 package io.concord.server.raft.node;
 
-import io.concord.raft.consensus.Envelope;
 import io.concord.server.config.HostPort;
-import io.concord.server.raft.Dialect;
-import io.concord.server.raft.peers.PeerPings;
+import io.concord.server.raft.member.MemberSetup;
+import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.peers.PeerSender;
-import io.concord.server.raft.peers.Submitter;
-import io.concord.server.service.MemberReport;
 import java.util.Optional;
-import java.util.function.Consumer;
+import org.jgroups.protocols.raft.DynamicMembership;
+import org.jgroups.raft.Settable;
+import org.jgroups.raft.StateMachine;
 
 /** The connections of a node to the other members. The defaults are those of a node that has no other members. */
 interface MemberNetwork {
-    /** The network of the only member of a cluster. It opens no port and needs no JGroups. */
+    /**
+     * The network of the only member of a cluster. It opens no port. It has no channel either, because JGroups looks up the name
+     * of the machine when its classes load, which can take seconds.
+     */
     MemberNetwork NONE = new MemberNetwork() {};
 
-    /** The parts of a node that handle messages of other members. */
-    record Recipients(Inbox inbox, Submitter submitter, PeerPings pings, Consumer<MemberReport> reports) {}
+    /** A member, with the interfaces through which the node writes, reads and changes the voters. */
+    record Opened(RaftMember member, Settable log, DynamicMembership voters) {}
 
-    /** Sends a message of consensus, or drops it. Never waits. */
-    default void send(Envelope envelope) {}
-
-    /** Returns the sender of all other messages. */
-    default PeerSender sender(Dialect dialect) {
-        return PeerSender.NONE;
+    /** Restores the store. Must be called before {@link #connect}. */
+    default Opened open(MemberSetup setup, StateMachine store) {
+        var member = new RaftMember(setup, store, envelope -> {}, PeerSender.NONE);
+        return new Opened(member, member, member);
     }
 
     /** Returns the address at which a member was last seen. */
     default Optional<HostPort> seenAt(String memberId) {
         return Optional.empty();
     }
-
-    /** Must be called before {@link #connect}. */
-    default void bind(Dialect dialect, Recipients recipients) {}
 
     /**
      * Joins the members that can be reached.

@@ -3,8 +3,6 @@ package io.concord.server.raft.node;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.events.ClusterEvent;
 import io.concord.server.events.RoleChanged;
-import io.concord.server.events.SnapshotCreated;
-import io.concord.server.events.SnapshotInstalled;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,13 +36,5 @@ final class NodeEvents implements Consumer<ClusterEvent> {
         var previous = role;
         role = status.role().name().toLowerCase(Locale.ROOT);
         accept(new RoleChanged(node, role, previous, status.term(), Optional.ofNullable(status.leader())));
-    }
-
-    void snapshotCreated(long index) {
-        accept(new SnapshotCreated(node, index));
-    }
-
-    void snapshotInstalled(long index, String from) {
-        accept(new SnapshotInstalled(node, index, from));
     }
 }

@@ -5,6 +5,7 @@ import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.config.HostPort;
 import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
+import io.concord.server.raft.member.FailStop;
 import io.concord.server.raft.requests.Quorum;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterStatus;

@@ -1,19 +1,15 @@
 package io.concord.server.raft.node;
 
-import io.concord.core.model.Escaped;
-import io.concord.core.protocol.ErrorCode;
-import io.concord.raft.consensus.Proposed;
-import io.concord.raft.replica.ProposalOutcome;
-import io.concord.raft.replica.Replica;
+import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.requests.PauseWatch;
 import io.concord.server.service.ClusterControl;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.IndeterminateException;
-import io.concord.server.service.RequestFailure;
 import io.concord.server.service.UnavailableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
@@ -22,18 +18,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
+import org.jgroups.protocols.raft.DynamicMembership;
 
 /** Carries out an operator's commands on the replica, and hands over leadership before the node stops. */
 final class RaftControl implements ClusterControl {
     private static final int HAND_OVER_ELECTIONS_MAX = 2;
 
-    /** A change of the membership or the format level, carried out by the replica. */
-    private interface Change {
-        Proposed on(Replica replica, long now, Consumer<ProposalOutcome> whenDecided);
-    }
-
-    private final ReplicaThread thread;
+    private final RaftMember member;
+    private final DynamicMembership voters;
     private final RaftCluster cluster;
     private final ScheduledExecutorService timers;
     private final Executor answers;
@@ -41,12 +33,13 @@ final class RaftControl implements ClusterControl {
 
     /** @param pauses detects pauses of this process; a change whose request may have waited in one is refused */
     RaftControl(
-            ReplicaThread thread,
+            MemberNetwork.Opened opened,
             RaftCluster cluster,
             ScheduledExecutorService timers,
             Executor answers,
             PauseWatch pauses) {
-        this.thread = thread;
+        this.member = opened.member();
+        this.voters = opened.voters();
         this.cluster = cluster;
         this.timers = timers;
         this.answers = answers;
@@ -55,23 +48,22 @@ final class RaftControl implements ClusterControl {
 
     @Override
     public CompletionStage<Void> promote(String id, Deadline deadline) {
-        return change((replica, now, whenDecided) -> replica.promote(id, now, whenDecided), deadline);
+        return change(() -> voters.addServer(id), deadline);
     }
 
     @Override
     public CompletionStage<Void> remove(String id, Deadline deadline) {
-        return change((replica, now, whenDecided) -> replica.remove(id, now, whenDecided), deadline);
+        return change(() -> voters.removeServer(id), deadline);
     }
 
     @Override
     public CompletionStage<Void> finishUpgrade(Deadline deadline) {
-        return change((replica, now, whenDecided) -> replica.raiseFormatLevel(now, whenDecided), deadline);
+        return change(member::raiseFormatLevel, deadline);
     }
 
     @Override
     public CompletionStage<Long> snapshot(Deadline deadline) {
-        var done = new CompletableFuture<Long>();
-        offer(done, (replica, now) -> replica.snapshot(done));
+        var done = member.snapshot();
         expire(done, deadline, "the snapshot is not on disk yet; it is still being written");
         return answered(done.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                 failure instanceof IOException disk
@@ -82,9 +74,7 @@ final class RaftControl implements ClusterControl {
 
     @Override
     public CompletionStage<Optional<String>> handOver() {
-        var successor = new CompletableFuture<Optional<String>>();
-        offer(successor, (replica, now) -> successor.complete(replica.handOver(now)));
-        return answered(successor);
+        return answered(member.handOver());
     }
 
     /**
@@ -122,8 +112,7 @@ final class RaftControl implements ClusterControl {
         watch.cancel(false);
     }
 
-    private CompletionStage<Void> change(Change change, Deadline deadline) {
-        var result = new CompletableFuture<Void>();
+    private CompletionStage<Void> change(Callable<CompletableFuture<?>> change, Deadline deadline) {
         if (!cluster.leads()) {
             return CompletableFuture.failedFuture(UnavailableException.notNow("this node is not the leader; ask "
                     + cluster.status()
@@ -131,20 +120,18 @@ final class RaftControl implements ClusterControl {
                             .map(id -> "'" + id + "', the leader")
                             .orElse("again later")));
         }
-        offer(result, (replica, now) -> {
-            var late = late(deadline);
-            if (late.isPresent()) {
-                result.completeExceptionally(late.get());
-                return;
-            }
-            var proposed = change.on(replica, now, outcome -> conclude(result, outcome));
-            if (proposed.refusal() != null) {
-                // The refusal contains the member's id as the caller sent it.
-                result.completeExceptionally(new RequestFailure(ErrorCode.CONFLICT, Escaped.text(proposed.refusal())));
-            }
-        });
-        expire(result, deadline, "the change is not committed yet; check the members before you retry");
-        return answered(result);
+        var late = late(deadline);
+        if (late.isPresent()) {
+            return CompletableFuture.failedFuture(late.get());
+        }
+        try {
+            var result = change.call();
+            // A change that has not begun by then never does.
+            expire(result, deadline, "the change is not committed yet; check the members before you retry");
+            return answered(result.thenAccept(done -> {}));
+        } catch (Exception e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /** Returns why it is too late for a change; empty if its caller still waits. */
@@ -168,21 +155,5 @@ final class RaftControl implements ClusterControl {
                 Math.max(0, deadline.remainingMillis()),
                 TimeUnit.MILLISECONDS);
         result.whenComplete((done, failure) -> expiry.cancel(false));
-    }
-
-    private static void conclude(CompletableFuture<Void> result, ProposalOutcome outcome) {
-        if (outcome instanceof ProposalOutcome.Applied) {
-            result.complete(null);
-        } else {
-            result.completeExceptionally(new IndeterminateException(
-                    "leadership was lost during the change; check the members before you retry"));
-        }
-    }
-
-    private void offer(CompletableFuture<?> result, ReplicaThread.Job job) {
-        if (!thread.offer(job)) {
-            result.completeExceptionally(
-                    UnavailableException.notNow("this node is stopping or overloaded; retry later"));
-        }
     }
 }

@@ -3,19 +3,22 @@ package io.concord.server.raft.node;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.consensus.Settings;
-import io.concord.raft.replica.Replica;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.raft.storage.Disk;
 import io.concord.raft.storage.DurableStorage;
+import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.ReadBarrier;
 import io.concord.server.events.ClusterEvent;
-import io.concord.server.raft.Dialect;
+import io.concord.server.events.SnapshotCreated;
+import io.concord.server.events.SnapshotInstalled;
 import io.concord.server.raft.NodeStartException;
+import io.concord.server.raft.member.FailStop;
+import io.concord.server.raft.member.MemberObserver;
+import io.concord.server.raft.member.MemberSetup;
+import io.concord.server.raft.member.RaftMember;
+import io.concord.server.raft.peers.PeerMessage;
 import io.concord.server.raft.peers.PeerPings;
-import io.concord.server.raft.peers.PeerSender;
-import io.concord.server.raft.peers.Submitter;
-import io.concord.server.raft.requests.AppliedIndices;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Barrier;
 import io.concord.server.raft.requests.Formats;
@@ -30,16 +33,20 @@ import io.concord.server.service.ReplicatedLog;
 import java.lang.System.Logger.Level;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jgroups.raft.Settable;
 
 /** One member of the cluster: all parts that start and stop together with its connections to the others. */
 public final class RaftNode implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RaftNode.class.getName());
     private static final long REPORT_MILLIS = 500;
+    private static final byte[] NO_QUERY = {};
 
     /**
      * Receivers of measured times, called on the thread that does the work.
@@ -58,14 +65,10 @@ public final class RaftNode implements AutoCloseable {
     private final MemberNetwork network;
     private final RaftThreads threads;
     private final NodeEvents events;
-    private final AppliedIndices appliedIndices;
     private final DigestWatch digests;
-    private final ReplicaThread thread;
-    private final Replica replica;
+    private final RaftMember member;
     private final RaftCluster cluster;
     private final RaftControl control;
-    private final PeerSender sender;
-    private final Submitter submitter;
     private final PeerPings pings;
     private final RaftLog log;
     private final FailStop failStop = new FailStop(this::stopServing);
@@ -101,7 +104,7 @@ public final class RaftNode implements AutoCloseable {
     public static RaftNode alone(NodeConfig config, Disk disk, Clock clock, String version, Times times) {
         var storage = DataDirectory.open(config, disk, FormatVersions.CURRENT, times.syncNanos());
         var node = new RaftNode(config, storage, MemberNetwork.NONE, clock, version, times, Formats.CURRENT);
-        var voters = node.replica.status().membership().voterIds();
+        var voters = node.member.status().membership().voterIds();
         if (!voters.equals(List.of(config.nodeId()))
                 && !(voters.isEmpty() && storage.identity().founder())) {
             node.close();
@@ -131,19 +134,15 @@ public final class RaftNode implements AutoCloseable {
         this.time = new AppliedTime(isAlone() ? missedMillis -> {} : pauses::stoodStill);
         this.threads = new RaftThreads(config.requestsInFlightMax());
         this.events = new NodeEvents(config.nodeId());
-        this.appliedIndices = new AppliedIndices(threads.completions());
         this.digests = new DigestWatch(config.nodeId(), this::majority, this::isVoter, this::report, this::exclude);
-        this.thread = thread();
-        this.replica = replica(formats, times.applyNanos());
+        var opened = open(formats, times);
+        this.member = opened.member();
         this.cluster = cluster(version, formats.versions().newestLevel());
-        this.control = new RaftControl(thread, cluster, threads.timers(), threads.answers(), pauses);
-        var dialect = new Dialect(formats.versions(), () -> replica.status().formatLevel());
-        this.sender = network.sender(dialect);
-        this.submitter = submitter(times.commitNanos());
+        this.control = new RaftControl(opened, cluster, threads.timers(), threads.answers(), pauses);
         this.pings = pings();
-        this.log = log(new LevelGate(formats, dialect.level(), cluster::status));
-        var inbox = new Inbox(thread, cluster, replica::status);
-        network.bind(dialect, new MemberNetwork.Recipients(inbox, submitter, pings, cluster::received));
+        this.log =
+                log(opened.log(), new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
+        member.onLeadershipChange(this::leadershipChanged);
     }
 
     public ReplicatedLog log() {
@@ -180,7 +179,7 @@ public final class RaftNode implements AutoCloseable {
      * @throws NodeStartException if the node cannot connect, for example because its port is taken
      */
     public void start() {
-        thread.start(replica);
+        member.start();
         try {
             network.connect();
         } catch (NodeStartException e) {
@@ -188,17 +187,17 @@ public final class RaftNode implements AutoCloseable {
             throw e;
         }
         if (isAlone()) {
-            thread.offerAlways(Replica::campaign);
+            member.campaign();
         }
         pauses.begin();
         // Not on threads.pulse(): its other jobs send messages, and a hanging peer can hold them up.
         new PeriodicJobs(threads.timers()).every(PauseWatch.BEAT_MILLIS, "pauses", pauses::beat);
         threads.periodicJobs().every(REPORT_MILLIS, "report", this::report);
         threads.periodicJobs().every(REPORT_MILLIS, "quorum", new QuorumWatch(config.nodeId(), cluster, events)::look);
-        var ticker = new Ticker(replica::status, log::appendOwn, clock);
+        var ticker = new Ticker(member::status, log::appendOwn, clock);
         threads.periodicJobs().every(Ticker.INTERVAL_MILLIS, "tick", ticker::consider);
         var checkpoints =
-                new Checkpoints(replica::status, () -> keyspace.view().revision(), System::nanoTime, this::checkpoint);
+                new Checkpoints(member::status, () -> keyspace.view().revision(), System::nanoTime, this::checkpoint);
         threads.periodicJobs().every(REPORT_MILLIS, "checkpoint", checkpoints::consider);
     }
 
@@ -211,7 +210,7 @@ public final class RaftNode implements AutoCloseable {
         if (!isAlone()) {
             throw new IllegalStateException("only a node without other members can skip time");
         }
-        thread.skip(time.toMillis());
+        member.skip(time.toMillis());
         return Ticker.expireAll(log::appendOwn, clock);
     }
 
@@ -221,7 +220,7 @@ public final class RaftNode implements AutoCloseable {
         threads.periodicJobs().stop();
         control.handOverBeforeStop(config.raft().electionTimeout());
         network.close();
-        thread.close();
+        member.close();
         log.close();
         threads.close();
         storage.close();
@@ -245,28 +244,19 @@ public final class RaftNode implements AutoCloseable {
         return isAlone() ? Level.DEBUG : Level.INFO;
     }
 
-    private Settings settings() {
-        return Settings.of(config.raft().electionTimeout().toMillis());
-    }
-
-    private ReplicaThread thread() {
-        return new ReplicaThread(
-                "concord-raft",
-                Math.max(5, settings().heartbeatMillis() / 2),
-                appliedIndices::advance,
-                this::leadershipChanged,
-                failStop);
-    }
-
-    private Replica replica(Formats formats, LongConsumer applyNanos) {
+    private MemberNetwork.Opened open(Formats formats, Times times) {
+        var setup = new MemberSetup(
+                storage,
+                config.members().stream().map(Member::id).toList(),
+                Settings.of(config.raft().electionTimeout().toMillis()),
+                DataDirectory.snapshotLogBytes(config),
+                formats.versions(),
+                threads.completions(),
+                failStop,
+                new Observer(times.commitNanos()));
+        var store = new KeyspaceStateMachine(keyspace, formats, time, times.applyNanos());
         try {
-            return DataDirectory.restore(
-                    config,
-                    storage,
-                    settings(),
-                    formats.versions().newestLevel(),
-                    new KeyspaceStateMachine(keyspace, formats, time, applyNanos),
-                    new ReplicaHost(network::send, threads.background(), thread, digests, failStop, events));
+            return DataDirectory.restore(config, () -> network.open(setup, store));
         } catch (RuntimeException e) {
             network.close();
             threads.close();
@@ -278,46 +268,36 @@ public final class RaftNode implements AutoCloseable {
     private RaftCluster cluster(String version, int formatLevel) {
         return new RaftCluster(
                 config,
-                replica::status,
+                member::status,
                 network::seenAt,
                 keyspace,
                 failStop,
                 digests,
-                thread::standstillMillis,
+                member::standstillMillis,
                 storage::freeBytes,
                 version,
                 formatLevel);
-    }
-
-    private Submitter submitter(LongConsumer commitNanos) {
-        return new Submitter(
-                (command, whenDecided) -> thread.offer((member, now) -> member.propose(command, now, whenDecided)),
-                () -> thread.offer((member, now) -> member.reportCommits()),
-                sender,
-                threads.completions(),
-                commitNanos);
     }
 
     private PeerPings pings() {
         return new PeerPings(
                 config,
                 () -> cluster.status().members(),
-                sender,
+                member.peers(),
                 threads.timers(),
                 threads.completions(),
                 threads.answers(),
                 clock);
     }
 
-    private RaftLog log(LevelGate levels) {
+    private RaftLog log(Settable raft, LevelGate levels) {
         return new RaftLog(
                 keyspace,
-                submitter::submit,
-                appliedIndices,
+                raft,
                 cluster,
                 threads.timers(),
                 threads.answers(),
-                new Barrier(this::readRound, threads.completions()),
+                new Barrier(() -> readRound(raft), threads.completions()),
                 time,
                 pauses,
                 levels,
@@ -351,26 +331,20 @@ public final class RaftNode implements AutoCloseable {
 
     /** Makes all members compare their states, if this node leads. */
     void checkpoint() {
-        thread.offer((member, now) -> member.checkpoint(now));
+        member.checkpoint();
     }
 
-    private CompletableFuture<Long> readRound() {
-        if (config.raft().readBarrier() == ReadBarrier.LOG) {
-            return log.roundThroughLog(clock.millis(), config.requestTimeout());
-        }
-        var index = new CompletableFuture<Long>();
-        if (!thread.offer((member, now) -> member.readIndex(index))) {
-            index.completeExceptionally(new IllegalStateException("this node is stopping or overloaded"));
-        }
-        return index;
+    private CompletableFuture<?> readRound(Settable raft) throws Exception {
+        return config.raft().readBarrier() == ReadBarrier.LOG
+                ? log.roundThroughLog(clock.millis(), config.requestTimeout())
+                : raft.getAsync(NO_QUERY, 0, 0);
     }
 
     private void report() {
-        sender.report(cluster.localReport());
+        member.peers().report(cluster.localReport());
     }
 
     private void leadershipChanged(ReplicaStatus status) {
-        submitter.leadershipChanged(status);
         events.roleChanged(status);
         LOG.log(
                 news(),
@@ -379,5 +353,55 @@ public final class RaftNode implements AutoCloseable {
                 status.role().name().toLowerCase(Locale.ROOT),
                 Long.toString(status.term()),
                 status.leader() == null ? "not known" : status.leader());
+    }
+
+    /** Passes the news of the member to the parts of the node. */
+    private final class Observer implements MemberObserver {
+        private final LongConsumer commitNanos;
+
+        Observer(LongConsumer commitNanos) {
+            this.commitNanos = commitNanos;
+        }
+
+        @Override
+        public void applied() {
+            log.applied();
+        }
+
+        @Override
+        public void committed(long nanos) {
+            commitNanos.accept(nanos);
+        }
+
+        @Override
+        public void digest(long index, byte[] digest) {
+            digests.own(new DigestWatch.Checkpoint(index, HexFormat.of().formatHex(digest)));
+        }
+
+        @Override
+        public void snapshotCreated(long index) {
+            events.accept(new SnapshotCreated(config.nodeId(), index));
+        }
+
+        @Override
+        public void snapshotInstalled(long index, String from) {
+            events.accept(new SnapshotInstalled(config.nodeId(), index, from));
+        }
+
+        @Override
+        public void connected(Map<String, Integer> formatLevels) {
+            cluster.connected(formatLevels);
+        }
+
+        @Override
+        public void received(PeerMessage message, Consumer<PeerMessage> reply) {
+            if (message instanceof PeerMessage.Report report) {
+                cluster.received(report.report());
+            } else if (message instanceof PeerMessage.Ping ping) {
+                pings.onPing(ping, reply);
+            } else if (message instanceof PeerMessage.Pong pong) {
+                pings.onPong(pong);
+            }
+        }
     }
 }

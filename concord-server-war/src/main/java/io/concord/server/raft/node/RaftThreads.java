@@ -17,14 +17,8 @@ final class RaftThreads implements AutoCloseable {
 
     private static final long HELD_CHECK_MILLIS = 100;
 
-    /**
-     * The maximum number of background jobs that wait. Few do: each part of the node starts a job only after its previous one.
-     */
-    private static final int BACKGROUND_JOBS_MAX = 64;
-
     private final ThreadPoolExecutor completions;
     private final WritingThreads answers;
-    private final ThreadPoolExecutor background;
     private final ScheduledThreadPoolExecutor timers;
     private final PeriodicJobs periodicJobs;
 
@@ -35,7 +29,6 @@ final class RaftThreads implements AutoCloseable {
         // Each request in flight needs a few tasks at most. A command from a peer counts as one of the peer's requests.
         this.completions = pool("concord-completion", COMPLETION_THREADS, requestsInFlightMax * 16);
         this.answers = new WritingThreads("concord-answer", ANSWER_THREADS, requestsInFlightMax, System::nanoTime);
-        this.background = pool("concord-background", 1, BACKGROUND_JOBS_MAX);
         this.timers = timer("concord-timer");
         this.periodicJobs = new PeriodicJobs(timer("concord-pulse"));
         // Not on the pulse, which stops before the last answers are written.
@@ -49,11 +42,6 @@ final class RaftThreads implements AutoCloseable {
     /** Returns the threads for callbacks of finished requests, which may take a while. */
     Executor answers() {
         return answers;
-    }
-
-    /** Returns the thread for snapshots and digests, which run one at a time. */
-    Executor background() {
-        return background;
     }
 
     ScheduledThreadPoolExecutor timers() {
@@ -70,7 +58,6 @@ final class RaftThreads implements AutoCloseable {
         timers.shutdownNow();
         completions.shutdown();
         answers.close();
-        background.shutdownNow();
     }
 
     private static ThreadPoolExecutor pool(String name, int threads, int queued) {

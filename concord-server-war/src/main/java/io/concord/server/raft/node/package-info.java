@@ -1,5 +1,5 @@
 /**
- * One member of the cluster: its life cycle, its replica's thread and disk, its watches, and its view of the others. Nearly every
+ * One member of the cluster: its life cycle, its store and disk, its watches, and its view of the others. Nearly every
  * class needs several others, so they share a package, and only {@link io.concord.server.raft.node.RaftNode} is public.
  */
 @NullMarked

@@ -1,11 +1,11 @@
 package io.concord.server.raft.peers;
 
-import io.concord.core.operation.Reply;
-
 /** The result of submitting a command once. */
 public sealed interface Attempt {
     /** The command was committed and applied. */
-    record Applied(long index, Reply reply) implements Attempt {}
+    // Justification: the bytes are the answer of the state machine, and attempts are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    record Applied(long index, byte[] answer) implements Attempt {}
 
     /** Nothing happened: the leader is unknown or cannot be reached, or the node that was asked does not lead. */
     record NotLeader() implements Attempt {}

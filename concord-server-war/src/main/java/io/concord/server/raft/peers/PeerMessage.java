@@ -3,7 +3,7 @@ package io.concord.server.raft.peers;
 import io.concord.server.service.MemberReport;
 
 /** A message between members that is not part of Raft itself. */
-sealed interface PeerMessage {
+public sealed interface PeerMessage {
     /** Asks the leader to put a command into the log. The {@link Answer} repeats the {@code id}. */
     // Justification: the bytes go from the network to the log unchanged, and messages are never compared.
     @SuppressWarnings("ArrayRecordComponent")

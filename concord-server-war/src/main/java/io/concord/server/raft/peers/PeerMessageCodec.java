@@ -1,6 +1,5 @@
 package io.concord.server.raft.peers;
 
-import io.concord.core.command.ReplyCodec;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
@@ -43,7 +42,7 @@ final class PeerMessageCodec {
         if (message instanceof PeerMessage.Submit submit) {
             out.u8(SUBMIT).i64(submit.id()).bytes(submit.command());
         } else if (message instanceof PeerMessage.Answer answer) {
-            writeAttempt(out.u8(ANSWER).i64(answer.id()), answer.attempt(), versions.at(level, Format.REPLY));
+            writeAttempt(out.u8(ANSWER).i64(answer.id()), answer.attempt());
         } else if (message instanceof PeerMessage.Report report) {
             writeReport(out.u8(REPORT), report.report());
         } else if (message instanceof PeerMessage.Ping ping) {
@@ -60,7 +59,7 @@ final class PeerMessageCodec {
         var tag = in.u8();
         var message = switch (tag) {
             case SUBMIT -> new PeerMessage.Submit(in.i64(), copy(in.bytes()));
-            case ANSWER -> new PeerMessage.Answer(in.i64(), readAttempt(in, known));
+            case ANSWER -> new PeerMessage.Answer(in.i64(), readAttempt(in));
             case REPORT -> new PeerMessage.Report(readReport(in));
             case PING -> new PeerMessage.Ping(in.i64());
             case PONG -> new PeerMessage.Pong(in.i64(), in.i64());
@@ -70,9 +69,9 @@ final class PeerMessageCodec {
         return message;
     }
 
-    private static void writeAttempt(ByteWriter out, Attempt attempt, int replyVersion) {
+    private static void writeAttempt(ByteWriter out, Attempt attempt) {
         if (attempt instanceof Attempt.Applied applied) {
-            out.u8(APPLIED).i64(applied.index()).bytes(ReplyCodec.encode(applied.reply(), replyVersion));
+            out.u8(APPLIED).i64(applied.index()).bytes(applied.answer());
         } else if (attempt instanceof Attempt.NotLeader) {
             out.u8(NOT_LEADER);
         } else if (attempt instanceof Attempt.Overloaded) {
@@ -82,10 +81,10 @@ final class PeerMessageCodec {
         }
     }
 
-    private static Attempt readAttempt(ByteReader in, FormatVersions known) {
+    private static Attempt readAttempt(ByteReader in) {
         var kind = in.u8();
         return switch (kind) {
-            case APPLIED -> new Attempt.Applied(in.i64(), ReplyCodec.decode(copy(in.bytes()), known));
+            case APPLIED -> new Attempt.Applied(in.i64(), copy(in.bytes()));
             case NOT_LEADER -> new Attempt.NotLeader();
             case OVERLOADED -> new Attempt.Overloaded();
             case LOST -> new Attempt.Lost();

@@ -28,7 +28,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Pings the other members over the channel that consensus uses, and tries the ports of members that do not answer. */
+/**
+ * Pings the other members over the channel that consensus uses, and tries the ports of members that do not answer.
+ *
+ * <p>A member whose release has no pings counts as unresponsive.
+ */
 public final class PeerPings implements PeerProbe {
     /** The time limit for the pings to one member. No cluster works over a link that needs longer. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
@@ -95,12 +99,12 @@ public final class PeerPings implements PeerProbe {
     }
 
     /** Answers a ping from another member. */
-    void onPing(PeerMessage.Ping ping, Consumer<PeerMessage> reply) {
+    public void onPing(PeerMessage.Ping ping, Consumer<PeerMessage> reply) {
         completions.execute(() -> reply.accept(new PeerMessage.Pong(ping.id(), clock.millis())));
     }
 
     /** Handles the answer to a ping, and sends the next ping of the series if there is one. */
-    void onPong(PeerMessage.Pong pong) {
+    public void onPong(PeerMessage.Pong pong) {
         var atNanos = System.nanoTime();
         var answered = waiting.remove(pong.id());
         if (answered != null && answered.series().answered(pong.clockMillis(), atNanos)) {

@@ -1,6 +1,5 @@
 package io.concord.server.raft.peers;
 
-import io.concord.core.operation.Reply;
 import io.concord.raft.replica.ProposalOutcome;
 import io.concord.raft.replica.ReplicaStatus;
 import java.util.Map;
@@ -81,13 +80,13 @@ public final class Submitter {
     }
 
     /** Handles a command from a peer that takes this node for the leader. */
-    void onSubmit(PeerMessage.Submit submit, Consumer<PeerMessage> reply) {
+    public void onSubmit(PeerMessage.Submit submit, Consumer<PeerMessage> reply) {
         // The peer's caller may read its write there at once, as a request for a lock does.
         submitLocally(submit.command(), reportCommits)
                 .thenAcceptAsync(attempt -> reply.accept(new PeerMessage.Answer(submit.id(), attempt)), executor);
     }
 
-    void onAnswer(PeerMessage.Answer answer) {
+    public void onAnswer(PeerMessage.Answer answer) {
         var entry = inFlight.get(answer.id());
         if (entry != null) {
             entry.result().complete(answer.attempt());
@@ -96,7 +95,20 @@ public final class Submitter {
 
     /** Records a change of role, leader or term. Commands in flight to a former leader are lost. */
     public void leadershipChanged(ReplicaStatus status) {
-        var now = new Leadership(status.leader(), status.term(), status.leads());
+        follow(new Leadership(status.leader(), status.term(), status.leads()));
+    }
+
+    /** Returns the member to which commands are sent now; null if there is none. */
+    public @Nullable String leader() {
+        return leadership.leader();
+    }
+
+    /** Reports all commands in flight as lost, and takes no more. */
+    public void close() {
+        follow(Leadership.NONE);
+    }
+
+    private void follow(Leadership now) {
         leadership = now;
         inFlight.values().stream()
                 .filter(entry -> !entry.leadership().equals(now))
@@ -122,12 +134,9 @@ public final class Submitter {
 
     private static Attempt attempt(ProposalOutcome outcome) {
         if (outcome instanceof ProposalOutcome.Applied applied) {
-            return new Attempt.Applied(applied.index(), reply(applied));
+            return new Attempt.Applied(
+                    applied.index(), Objects.requireNonNull(applied.answer(), "a command has an answer"));
         }
         return outcome instanceof ProposalOutcome.Lost ? new Attempt.Lost() : new Attempt.NotLeader();
-    }
-
-    private static Reply reply(ProposalOutcome.Applied applied) {
-        return (Reply) Objects.requireNonNull(applied.answer(), "the keyspace answers every command");
     }
 }

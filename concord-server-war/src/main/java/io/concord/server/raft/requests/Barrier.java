@@ -2,9 +2,9 @@ package io.concord.server.raft.requests;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
  * A read barrier that many reads share. Callers that arrive during a round share the next one, so that any number of reads costs
@@ -12,23 +12,23 @@ import java.util.function.Supplier;
  * write that was acknowledged in between.
  */
 public final class Barrier {
-    private final Supplier<CompletableFuture<Long>> round;
+    private final Callable<CompletableFuture<?>> round;
     private final Executor executor;
-    private List<CompletableFuture<Long>> waiting = new ArrayList<>();
+    private List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private boolean underWay;
 
     /**
-     * @param round starts a round, which completes with a log index that covers every write acknowledged before the round began
+     * @param round starts a round, which completes when this node has applied every write acknowledged before the round began
      * @param executor starts the next round
      */
-    public Barrier(Supplier<CompletableFuture<Long>> round, Executor executor) {
+    public Barrier(Callable<CompletableFuture<?>> round, Executor executor) {
         this.round = round;
         this.executor = executor;
     }
 
-    /** Returns the index that a node must have applied to see every write acknowledged before this call. */
-    CompletableFuture<Long> join() {
-        var joined = new CompletableFuture<Long>();
+    /** Completes when this node has applied every write acknowledged before this call. */
+    CompletableFuture<Void> join() {
+        var joined = new CompletableFuture<Void>();
         synchronized (this) {
             waiting.add(joined);
             if (underWay) {
@@ -41,12 +41,12 @@ public final class Barrier {
     }
 
     /** Removes a caller that gives up. Otherwise callers would pile up during a round that does not end for lack of a leader. */
-    synchronized void leave(CompletableFuture<Long> joined) {
+    synchronized void leave(CompletableFuture<Void> joined) {
         waiting.removeIf(other -> other == joined);
     }
 
     private void begin() {
-        List<CompletableFuture<Long>> sharing;
+        List<CompletableFuture<Void>> sharing;
         synchronized (this) {
             if (!goesOn()) {
                 return;
@@ -54,10 +54,10 @@ public final class Barrier {
             sharing = waiting;
             waiting = new ArrayList<>();
         }
-        running().whenComplete((index, failure) -> {
+        running().whenComplete((done, failure) -> {
             sharing.forEach(joined -> {
                 if (failure == null) {
-                    joined.complete(index);
+                    joined.complete(null);
                 } else {
                     joined.completeExceptionally(failure);
                 }
@@ -76,10 +76,10 @@ public final class Barrier {
     }
 
     /** Starts a round. If it cannot start, it counts as failed and the barrier goes on. */
-    private CompletableFuture<Long> running() {
+    private CompletableFuture<?> running() {
         try {
-            return round.get();
-        } catch (RuntimeException | Error e) {
+            return round.call();
+        } catch (Exception | Error e) {
             return CompletableFuture.failedFuture(e);
         }
     }

@@ -3,10 +3,12 @@ package io.concord.server.raft.requests;
 import io.concord.core.command.Batched;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
-import io.concord.server.raft.peers.Attempt;
+import io.concord.core.operation.Reply;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.IndeterminateException;
+import io.concord.server.service.RequestFailure;
 import io.concord.server.service.UnavailableException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,6 +16,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jgroups.protocols.raft.RaftLeaderException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +28,12 @@ final class PendingAppend {
     /** The time between two attempts: about as long as a follower needs to learn of a new leader. */
     private static final long RETRY_MILLIS = 30;
 
-    private final byte[] command;
+    private final Callable<CompletableFuture<byte[]>> submit;
+    private final Function<byte[], Reply> decoder;
     private final Deadline deadline;
-    private final Function<byte[], CompletableFuture<Attempt>> path;
     private final Quorum quorum;
     private final ScheduledExecutorService scheduler;
-    private final CompletableFuture<Attempt.Applied> result = new CompletableFuture<>();
+    private final CompletableFuture<Reply> result = new CompletableFuture<>();
     private final ScheduledFuture<?> expiry;
 
     /** The state of the command. It is a single atomic value, so that a submission and the deadline exclude each other. */
@@ -45,25 +48,25 @@ final class PendingAppend {
     /** Set once an attempt was lost. From then on the outcome is unknown until a later attempt returns the reply. */
     private volatile boolean attemptLost;
 
-    private volatile @Nullable CompletableFuture<Attempt> current;
+    private volatile @Nullable CompletableFuture<byte[]> current;
 
-    /** @param path submits a command to the leader once; its future completes normally or never */
+    /** @param submit sends the command to the leader once, see {@link io.concord.server.raft.member.RaftMember#setAsync} */
     PendingAppend(
-            byte[] command,
+            Callable<CompletableFuture<byte[]>> submit,
+            Function<byte[], Reply> decoder,
             Deadline deadline,
-            Function<byte[], CompletableFuture<Attempt>> path,
             Quorum quorum,
             ScheduledExecutorService scheduler) {
-        this.command = command;
+        this.submit = submit;
         this.deadline = deadline;
-        this.path = path;
+        this.decoder = decoder;
         this.quorum = quorum;
         this.scheduler = scheduler;
         this.expiry = scheduler.schedule(this::expire, Math.max(0, deadline.remainingMillis()), TimeUnit.MILLISECONDS);
         result.whenComplete((reply, failure) -> expiry.cancel(false));
     }
 
-    CompletableFuture<Attempt.Applied> result() {
+    CompletableFuture<Reply> result() {
         return result;
     }
 
@@ -79,27 +82,39 @@ final class PendingAppend {
         if (!phase.compareAndSet(Phase.WAITING, Phase.SENT)) {
             return;
         }
-        var attempt = path.apply(command);
+        var attempt = submitted();
         current = attempt;
         if (result.isDone()) {
             // The deadline passed meanwhile, when there was no attempt to cancel yet.
             attempt.cancel(false);
         }
-        attempt.thenAccept(this::conclude);
+        attempt.thenApply(decoder).whenComplete((reply, failure) -> {
+            if (failure == null) {
+                accept(reply);
+            } else if (!result.isDone()) {
+                failed(RequestFailure.causeOf(failure));
+            }
+        });
     }
 
-    private void conclude(Attempt attempt) {
-        if (attempt instanceof Attempt.Applied applied) {
-            accept(applied);
-        } else if (attempt instanceof Attempt.Overloaded && !attemptLost) {
-            result.completeExceptionally(UnavailableException.overloaded("the leader's queue is full; retry later"));
-        } else {
-            if (attempt instanceof Attempt.Lost) {
-                attemptLost = true;
-            }
-            phase.compareAndSet(Phase.SENT, Phase.WAITING);
-            retry();
+    private CompletableFuture<byte[]> submitted() {
+        try {
+            return submit.call();
+        } catch (Exception e) {
+            return CompletableFuture.failedFuture(e);
         }
+    }
+
+    private void failed(Throwable failure) {
+        if (failure instanceof UnavailableException && !attemptLost) {
+            result.completeExceptionally(failure);
+            return;
+        }
+        if (!(failure instanceof UnavailableException || failure instanceof RaftLeaderException)) {
+            attemptLost = true;
+        }
+        phase.compareAndSet(Phase.SENT, Phase.WAITING);
+        retry();
     }
 
     private void retry() {
@@ -115,8 +130,8 @@ final class PendingAppend {
      * Completes the request with the reply. If an attempt was lost and the state no longer remembers the request id, the outcome
      * is unknown.
      */
-    private void accept(Attempt.Applied applied) {
-        var outcome = applied.reply().outcome();
+    private void accept(Reply reply) {
+        var outcome = reply.outcome();
         if (attemptLost && hasForgotten(outcome)) {
             result.completeExceptionally(
                     new IndeterminateException(
@@ -125,7 +140,7 @@ final class PendingAppend {
             result.completeExceptionally(
                     UnavailableException.notNow("the write arrived too late to be applied. Nothing happened; retry"));
         } else {
-            result.complete(applied);
+            result.complete(reply);
         }
     }
 

@@ -4,7 +4,7 @@ import io.concord.core.command.Command;
 import io.concord.core.operation.Reply;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
-import io.concord.server.raft.peers.Attempt;
+import io.concord.server.raft.member.RaftMember;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.IndeterminateException;
 import io.concord.server.service.ReplicatedLog;
@@ -24,8 +24,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jgroups.raft.Options;
+import org.jgroups.raft.Settable;
 
 /**
  * The replicated log on Raft. It limits the requests in flight, repeats writes after a change of leader, and makes reads
@@ -33,8 +34,7 @@ import java.util.function.Supplier;
  */
 public final class RaftLog implements ReplicatedLog, AutoCloseable {
     private final Keyspace keyspace;
-    private final Function<byte[], CompletableFuture<Attempt>> path;
-    private final AppliedIndices appliedIndices;
+    private final Settable raft;
     private final Quorum quorum;
     private final ScheduledExecutorService scheduler;
     private final Executor answers;
@@ -50,20 +50,20 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
 
     private final AtomicLong tickets = new AtomicLong();
     private final AtomicInteger waitingAnswers = new AtomicInteger();
+    private final List<Runnable> whenApplied = new CopyOnWriteArrayList<>();
     private final List<Runnable> whenStopped = new CopyOnWriteArrayList<>();
 
     /**
-     * @param path submits a command to the leader once; its future completes normally or never
+     * @param raft sends a command to the leader once
      * @param answers runs the callbacks of finished requests; a slow reader may hold up its threads
-     * @param barrier returns the index that a new read must wait for
+     * @param barrier tells a new read when this node is up to date
      * @param time the cluster's time, as far as this node knows it
      * @param pauses detects pauses of this process; a write whose request may have waited in one is refused
      * @param levels decides which commands may be written to the log
      */
     public RaftLog(
             Keyspace keyspace,
-            Function<byte[], CompletableFuture<Attempt>> path,
-            AppliedIndices appliedIndices,
+            Settable raft,
             Quorum quorum,
             ScheduledExecutorService scheduler,
             Executor answers,
@@ -73,8 +73,7 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
             LevelGate levels,
             int requestsInFlightMax) {
         this.keyspace = keyspace;
-        this.path = path;
-        this.appliedIndices = appliedIndices;
+        this.raft = raft;
         this.quorum = quorum;
         this.scheduler = scheduler;
         this.answers = answers;
@@ -91,12 +90,12 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
      * replica's thread, so they must not wait.
      */
     public CompletableFuture<Reply> appendOwn(Command command, Deadline deadline) {
-        return start(command, deadline).thenApply(Attempt.Applied::reply);
+        return start(command, deadline);
     }
 
     /** Makes a read round by writing an entry to the log: the alternative to read rounds without an entry. */
-    public CompletableFuture<Long> roundThroughLog(long timeMillis, Duration timeout) {
-        return start(new Command.Tick(timeMillis), Deadline.in(timeout)).thenApply(Attempt.Applied::index);
+    public CompletableFuture<?> roundThroughLog(long timeMillis, Duration timeout) {
+        return start(new Command.Tick(timeMillis), Deadline.in(timeout), RaftMember.APPLIED_HERE);
     }
 
     @Override
@@ -106,7 +105,7 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
             return CompletableFuture.failedFuture(refusal.get());
         }
         return admitted(
-                () -> startAllowed(command, deadline).thenApply(Attempt.Applied::reply),
+                () -> startAllowed(command, deadline),
                 () -> new IndeterminateException(
                         "this node is stopping; the write may have been applied. Retry with the same Idempotency-Key"));
     }
@@ -136,7 +135,7 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
 
     @Override
     public void onApplied(Runnable listener) {
-        appliedIndices.onAdvance(listener);
+        whenApplied.add(listener);
     }
 
     @Override
@@ -152,6 +151,11 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
     @Override
     public boolean knowsClusterTime() {
         return time.isKnown();
+    }
+
+    /** Tells the listeners that this node has applied more entries. */
+    public void applied() {
+        whenApplied.forEach(Runnable::run);
     }
 
     /** Ends every wait, so that no caller hangs on a stopped node. */
@@ -219,19 +223,14 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
                 Math.max(0, deadline.remainingMillis()),
                 TimeUnit.MILLISECONDS);
         var joined = barrier.join();
-        joined.thenCompose(index -> {
-                    var wait = appliedIndices.await(index);
-                    result.whenComplete((view, failure) -> wait.cancel(false));
-                    return wait;
-                })
-                .whenComplete((done, failure) -> {
-                    if (failure == null) {
-                        time.caughtUp();
-                        result.complete(keyspace.view());
-                    } else {
-                        result.completeExceptionally(harmless(failure));
-                    }
-                });
+        joined.whenComplete((done, failure) -> {
+            if (failure == null) {
+                time.caughtUp();
+                result.complete(keyspace.view());
+            } else {
+                result.completeExceptionally(harmless(failure));
+            }
+        });
         result.whenComplete((view, failure) -> {
             expiry.cancel(false);
             if (failure != null) {
@@ -245,18 +244,24 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
      * Appends a command. If its format level seems too high, this node first catches up with a linearizable read: the cluster's
      * level may have been raised through another node.
      */
-    private CompletableFuture<Attempt.Applied> startAllowed(Command command, Deadline deadline) {
+    private CompletableFuture<Reply> startAllowed(Command command, Deadline deadline) {
         if (levels.refusal(command).isEmpty()) {
             return start(command, deadline);
         }
         return read(deadline)
                 .thenCompose(view -> levels.refusal(command)
-                        .<CompletableFuture<Attempt.Applied>>map(CompletableFuture::failedFuture)
+                        .<CompletableFuture<Reply>>map(CompletableFuture::failedFuture)
                         .orElseGet(() -> start(command, deadline)));
     }
 
-    private CompletableFuture<Attempt.Applied> start(Command command, Deadline deadline) {
-        var append = new PendingAppend(levels.encode(command), deadline, path, quorum, scheduler);
+    private CompletableFuture<Reply> start(Command command, Deadline deadline) {
+        return start(command, deadline, Options.DEFAULT_OPTIONS);
+    }
+
+    private CompletableFuture<Reply> start(Command command, Deadline deadline, Options options) {
+        var bytes = levels.encode(command);
+        var append = new PendingAppend(
+                () -> raft.setAsync(bytes, 0, bytes.length, options), levels::decode, deadline, quorum, scheduler);
         append.attempt();
         return append.result();
     }

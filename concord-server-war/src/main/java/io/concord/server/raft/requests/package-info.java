@@ -1,5 +1,6 @@
 /**
- * The way of writes and linearizable reads through the cluster, and the clocks that decide about them. Uses no JGroups. A member
+ * The way of writes and linearizable reads through the cluster, and the clocks that decide about them. It uses the {@code Settable} of
+ * JGroups-raft, and no channel. A member
  * is public only if {@code node} creates or drives it.
  */
 @NullMarked

@@ -9,6 +9,10 @@ import java.util.stream.Collectors;
 /**
  * The XML element that replaces {@code ${concord.discovery}} in the stack file: the JGroups protocol by which members find each
  * other, with its settings.
+ *
+ * <p>Kubernetes uses DNS_PING, because it asks DNS for each search; TCPPING keeps the addresses from its start, and KUBE_PING
+ * would need permissions and another port. The ids of the founders are always configured: DNS says how many nodes exist but not
+ * which, so two halves could found the cluster twice.
  */
 final class DiscoveryElement implements Discovery.Handler<String> {
     /** A multicast address for private use (RFC 2365). With the time to live 0, no packet leaves the machine anyway. */

@@ -1,6 +1,6 @@
 package io.concord.server.raft.stack;
 
-import io.concord.server.raft.NoticeLimit;
+import io.concord.server.raft.member.NoticeLimit;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +15,8 @@ import org.jgroups.stack.ProtocolStack;
  * Looks up members in DNS, with three additions to JGroups. It warns the operator if DNS has no records. It uses the last known
  * addresses until DNS has new ones. Without TLS it returns only addresses of this machine, because every process that answers
  * there is taken for a member.
+ *
+ * <p>A search asks DNS on a thread of JGroups, which an unresponsive DNS server holds for seconds.
  */
 final class WatchedDns implements DNSResolver {
     private static final System.Logger LOG = System.getLogger(WatchedDns.class.getName());

@@ -7,6 +7,7 @@ import io.concord.raft.consensus.Membership;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.TestWrites;
 import io.concord.server.raft.TestNodes;
+import io.concord.server.raft.member.FailStop;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.MemberStatus;
 import java.time.Duration;

@@ -3,25 +3,27 @@ package io.concord.server.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.core.format.FormatVersions;
 import io.concord.core.state.Keyspace;
-import io.concord.raft.consensus.Consensus;
-import io.concord.raft.consensus.Self;
 import io.concord.raft.consensus.Settings;
-import io.concord.raft.replica.Replica;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FakeDisk;
 import io.concord.server.raft.TestNodes;
+import io.concord.server.raft.member.FailStop;
+import io.concord.server.raft.member.MemberObserver;
+import io.concord.server.raft.member.MemberSetup;
+import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Formats;
 import io.concord.server.raft.requests.PauseWatch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,33 +33,44 @@ import org.junit.jupiter.api.Test;
 class RaftControlTest {
     private static final UUID INCARNATION = new UUID(1, 2);
     private static final Settings SETTINGS = Settings.of(100);
-    private static final String REPLICA_THREAD = "replica-in-test";
 
     private final FailStop failStop = new FailStop(() -> {});
-    private final ReplicaThread thread = new ReplicaThread(REPLICA_THREAD, 5, index -> {}, status -> {}, failStop);
     private final RaftThreads threads = new RaftThreads(10);
     private final AtomicLong nowNanos = new AtomicLong();
+    private final CountDownLatch holding = new CountDownLatch(1);
+    private final AtomicBoolean isHeld = new AtomicBoolean();
+    private RaftMember member;
     private RaftControl control;
 
     @BeforeEach
     void start() throws IOException {
         var storage = DurableStorage.open(
                 new FakeDisk(), new DurableStorage.Origin("n1", INCARNATION, true), DurableStorage.Options.DEFAULT);
-        var self = new Self("n1", INCARNATION, null, 1, List.of("n1"));
-        var consensus = new Consensus(SETTINGS, self, storage, new Random(1), ReplicaThread.nowMillis());
         var digests = new DigestWatch("n1", () -> 1, id -> true, () -> {}, reason -> {});
         var keyspace = new Keyspace();
-        var replica = new Replica(
-                consensus,
-                storage,
-                new KeyspaceStateMachine(keyspace, Formats.CURRENT, new AppliedTime(missed -> {}), nanos -> {}),
-                new ReplicaHost(envelope -> {}, Runnable::run, thread, digests, failStop, new NodeEvents("n1")),
-                SETTINGS,
-                1 << 20,
-                1);
+        var observer = new MemberObserver() {
+            @Override
+            public void applied() {
+                if (isHeld.getAndSet(false)) {
+                    awaitQuietly(holding);
+                }
+            }
+        };
+        var opened = MemberNetwork.NONE.open(
+                new MemberSetup(
+                        storage,
+                        List.of("n1"),
+                        SETTINGS,
+                        1 << 20,
+                        FormatVersions.CURRENT,
+                        threads.completions(),
+                        failStop,
+                        observer),
+                new KeyspaceStateMachine(keyspace, Formats.CURRENT, new AppliedTime(missed -> {}), nanos -> {}));
+        member = opened.member();
         var cluster = new RaftCluster(
                 TestNodes.config("n1", TestNodes.ports(1), "raft-control"),
-                replica::status,
+                member::status,
                 id -> Optional.empty(),
                 keyspace,
                 failStop,
@@ -66,23 +79,23 @@ class RaftControlTest {
                 () -> Long.MAX_VALUE,
                 "test",
                 1);
-        control = new RaftControl(thread, cluster, threads.timers(), threads.answers(), new PauseWatch(nowNanos::get));
-        thread.start(replica);
-        await().until(() -> replica.status().leads()
-                && replica.status().appliedIndex() == replica.status().lastIndex());
+        control = new RaftControl(opened, cluster, threads.timers(), threads.answers(), new PauseWatch(nowNanos::get));
+        member.start();
+        await().until(() -> member.status().leads()
+                && member.status().appliedIndex() == member.status().lastIndex());
     }
 
     @AfterEach
     void stop() {
-        thread.close();
+        holding.countDown();
+        member.close();
         threads.close();
     }
 
     /** A callback may write an answer to a slow reader, and a hand-over needs the replica's thread to go on. */
     @Test
     void callbacks_do_not_run_on_the_thread_of_the_replica() {
-        var holding = new CountDownLatch(1);
-        thread.offer((replica, now) -> awaitQuietly(holding));
+        holdReplica();
 
         var answers = List.of(
                 answeringThread(control.handOver()),
@@ -111,6 +124,13 @@ class RaftControlTest {
                         .failsWithin(NodeCluster.TIMEOUT)
                         .withThrowableOfType(ExecutionException.class)
                         .withMessageContaining("this node stood still for 3000 ms"));
+    }
+
+    /** Keeps the replica's thread busy until {@link #holding} is released. */
+    private void holdReplica() {
+        isHeld.set(true);
+        member.checkpoint();
+        await().until(() -> !isHeld.get());
     }
 
     private static CompletionStage<String> answeringThread(CompletionStage<?> stage) {

@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.core.command.Command;
+import io.concord.core.command.ReplyCodec;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.Keyspace;
 import io.concord.server.raft.TestNodes;
-import io.concord.server.raft.peers.Attempt;
-import io.concord.server.raft.requests.AppliedIndices;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Barrier;
 import io.concord.server.raft.requests.Formats;
@@ -87,8 +86,7 @@ class SlowReadersTest {
         var written = new Reply(new DataOutcome.Written(1, 1, 1, Optional.empty()), false);
         return new RaftLog(
                 new Keyspace(),
-                command -> CompletableFuture.completedFuture(new Attempt.Applied(1, written)),
-                new AppliedIndices(completions),
+                TestNodes.leader(command -> CompletableFuture.completedFuture(ReplyCodec.encode(written))),
                 TestNodes.quorum(Optional::empty),
                 threads.timers(),
                 answers,

@@ -3,6 +3,7 @@ package io.concord.server.raft.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.core.command.ReplyCodec;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.operation.DataOutcome;
@@ -18,7 +19,10 @@ class PeerMessageCodecTest {
     static PeerMessage[] messages() {
         return new PeerMessage[] {
             new PeerMessage.Answer(
-                    7, new Attempt.Applied(11, new Reply(new DataOutcome.Written(3, 2, 1, Optional.empty()), true))),
+                    7,
+                    new Attempt.Applied(
+                            11,
+                            ReplyCodec.encode(new Reply(new DataOutcome.Written(3, 2, 1, Optional.empty()), true)))),
             new PeerMessage.Answer(8, new Attempt.NotLeader()),
             new PeerMessage.Answer(9, new Attempt.Overloaded()),
             new PeerMessage.Answer(10, new Attempt.Lost()),
@@ -35,6 +39,8 @@ class PeerMessageCodecTest {
         var bytes = PeerMessageCodec.encode(message, FormatVersions.CURRENT, 1);
 
         assertThat(PeerMessageCodec.decode(bytes, 0, bytes.length, FormatVersions.CURRENT))
+                .usingRecursiveComparison()
+                .withStrictTypeChecking()
                 .isEqualTo(message);
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.core.format.FormatVersions;
-import io.concord.server.raft.Dialect;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.raft.node.NodeCluster;
 import io.concord.server.raft.node.RaftNode;
@@ -94,7 +93,7 @@ class PeerPingsTest {
                         Optional.ofNullable(others.poll()).ifPresent(Runnable::run);
                         return List.of();
                     },
-                    new PeerMessageSender(channel, new Dialect(FormatVersions.CURRENT, () -> 1), id -> null),
+                    new PeerChannel(channel, new Dialect(FormatVersions.CURRENT, () -> 1), id -> null),
                     threads,
                     threads,
                     threads,
@@ -117,8 +116,7 @@ class PeerPingsTest {
                     TestNodes.config("n1", TestNodes.ports(3), "peer-pings-stopped-test"),
                     () -> List.of(new MemberStatus(
                             "n2", "", true, true, Optional.empty(), Optional.empty(), Optional.empty())),
-                    new PeerMessageSender(
-                            channel, new Dialect(FormatVersions.CURRENT, () -> 1), id -> UUID.randomUUID()),
+                    new PeerChannel(channel, new Dialect(FormatVersions.CURRENT, () -> 1), id -> UUID.randomUUID()),
                     threads,
                     threads,
                     threads,

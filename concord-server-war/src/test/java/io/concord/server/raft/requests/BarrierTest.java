@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 
 /** Reads share rounds, but only rounds that began after the reads arrived. */
 class BarrierTest {
-    private final List<CompletableFuture<Long>> rounds = new ArrayList<>();
+    private final List<CompletableFuture<Void>> rounds = new ArrayList<>();
     private final Barrier barrier = new Barrier(
             () -> {
-                var round = new CompletableFuture<Long>();
+                var round = new CompletableFuture<Void>();
                 rounds.add(round);
                 return round;
             },
@@ -24,12 +24,12 @@ class BarrierTest {
         var first = barrier.join();
         var second = barrier.join();
 
-        rounds.get(0).complete(7L);
+        rounds.get(0).complete(null);
 
-        assertThat(first).isCompletedWithValue(7L);
+        assertThat(first).isCompleted();
         assertThat(second).isNotDone();
-        rounds.get(1).complete(8L);
-        assertThat(second).isCompletedWithValue(8L);
+        rounds.get(1).complete(null);
+        assertThat(second).isCompleted();
     }
 
     @Test
@@ -37,11 +37,12 @@ class BarrierTest {
         barrier.join();
         var sharing = List.of(barrier.join(), barrier.join(), barrier.join());
 
-        rounds.get(0).complete(1L);
-        rounds.get(1).complete(2L);
+        rounds.get(0).complete(null);
+        assertThat(sharing).noneMatch(CompletableFuture::isDone);
+        rounds.get(1).complete(null);
 
         assertThat(rounds).hasSize(2);
-        assertThat(sharing).allSatisfy(joined -> assertThat(joined).isCompletedWithValue(2L));
+        assertThat(sharing).allSatisfy(joined -> assertThat(joined).isCompleted());
     }
 
     @Test
@@ -50,16 +51,16 @@ class BarrierTest {
         var second = barrier.join();
 
         rounds.get(0).completeExceptionally(new IllegalStateException("lost"));
-        rounds.get(1).complete(3L);
+        rounds.get(1).complete(null);
 
         assertThat(first).isCompletedExceptionally();
-        assertThat(second).isCompletedWithValue(3L);
+        assertThat(second).isCompleted();
     }
 
     @Test
     void an_idle_barrier_starts_a_round_at_once() {
         barrier.join();
-        rounds.get(0).complete(1L);
+        rounds.get(0).complete(null);
 
         barrier.join();
 
@@ -74,13 +75,13 @@ class BarrierTest {
                     if (broken.get()) {
                         throw new StackOverflowError("no room");
                     }
-                    return CompletableFuture.completedFuture(4L);
+                    return CompletableFuture.completedFuture(null);
                 },
                 Runnable::run);
 
         assertThat(sometimes.join()).isCompletedExceptionally();
         broken.set(false);
 
-        assertThat(sometimes.join()).isCompletedWithValue(4L);
+        assertThat(sometimes.join()).isCompleted();
     }
 }

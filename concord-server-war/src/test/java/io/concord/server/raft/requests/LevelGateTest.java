@@ -30,18 +30,16 @@ class LevelGateTest {
     private static final Command.Write TOUCH = Releases.touch("k", "r2");
     private static final Deadline DEADLINE = Deadline.in(Duration.ofSeconds(30));
 
-    private final AppliedIndices applied = new AppliedIndices(Runnable::run);
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
     private final List<byte[]> submitted = new ArrayList<>();
     private final List<CompletableFuture<Long>> rounds = new ArrayList<>();
     private int level = 1;
     private final RaftLog log = new RaftLog(
             new Keyspace(),
-            command -> {
+            TestNodes.leader(command -> {
                 submitted.add(command);
                 return new CompletableFuture<>();
-            },
-            applied,
+            }),
             TestNodes.quorum(Optional::empty),
             timers,
             Runnable::run,

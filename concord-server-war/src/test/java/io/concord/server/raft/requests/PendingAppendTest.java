@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.core.command.Batched;
+import io.concord.core.command.ReplyCodec;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.server.raft.peers.Attempt;
 import io.concord.server.service.Deadline;
+import io.concord.server.service.IndeterminateException;
 import io.concord.server.service.RequestFailure;
+import io.concord.server.service.UnavailableException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.jgroups.protocols.raft.RaftLeaderException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +32,15 @@ class PendingAppendTest {
     private static final Reply WRITTEN = new Reply(new DataOutcome.Written(1, 1, 1, Optional.empty()), false);
     private static final Reply FORGOTTEN = new Reply(new Refusal.RequestForgotten(1), false);
 
+    private static final CompletableFuture<byte[]> LOST =
+            CompletableFuture.failedFuture(new IndeterminateException("lost"));
+    private static final CompletableFuture<byte[]> NO_LEADER =
+            CompletableFuture.failedFuture(new RaftLeaderException("none"));
+    private static final CompletableFuture<byte[]> OVERLOADED =
+            CompletableFuture.failedFuture(UnavailableException.overloaded("full"));
+
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
-    private final Queue<Attempt> attempts = new ArrayDeque<>();
+    private final Queue<CompletableFuture<byte[]>> attempts = new ArrayDeque<>();
     private int reachable = 2;
 
     @AfterEach
@@ -40,25 +50,24 @@ class PendingAppendTest {
 
     @Test
     void an_applied_command_returns_its_reply() {
-        assertThat(outcome(new Attempt.Applied(1, WRITTEN))).isEqualTo(WRITTEN);
+        assertThat(outcome(applied(WRITTEN))).isEqualTo(WRITTEN);
     }
 
     @Test
     void a_lost_command_is_submitted_again_and_returns_its_first_outcome() {
         var replayed = new Reply(WRITTEN.outcome(), true);
 
-        assertThat(outcome(new Attempt.Lost(), new Attempt.NotLeader(), new Attempt.Applied(1, replayed)))
-                .isEqualTo(replayed);
+        assertThat(outcome(LOST, NO_LEADER, applied(replayed))).isEqualTo(replayed);
     }
 
     @Test
     void a_command_that_no_leader_accepted_is_unavailable_at_the_deadline() {
-        assertThat(failure(new Attempt.NotLeader()).code()).isEqualTo(ErrorCode.CLUSTER_NOT_READY);
+        assertThat(failure(NO_LEADER).code()).isEqualTo(ErrorCode.CLUSTER_NOT_READY);
     }
 
     @Test
     void a_lost_command_is_indeterminate_at_the_deadline_even_if_no_leader_accepted_it_later() {
-        assertThat(failure(new Attempt.Lost(), new Attempt.NotLeader()).code()).isEqualTo(ErrorCode.TIMEOUT);
+        assertThat(failure(LOST, NO_LEADER).code()).isEqualTo(ErrorCode.TIMEOUT);
     }
 
     @Test
@@ -79,7 +88,7 @@ class PendingAppendTest {
     @Test
     void a_command_past_its_deadline_is_not_submitted() {
         var append = append(Duration.ZERO);
-        attempts.add(new Attempt.Applied(1, WRITTEN));
+        attempts.add(applied(WRITTEN));
 
         append.attempt();
 
@@ -89,45 +98,50 @@ class PendingAppendTest {
 
     @Test
     void a_full_queue_is_reported_at_once() {
-        assertThat(failure(new Attempt.Overloaded()).code()).isEqualTo(ErrorCode.TOO_MANY_REQUESTS);
+        assertThat(failure(OVERLOADED).code()).isEqualTo(ErrorCode.TOO_MANY_REQUESTS);
     }
 
     @Test
     void a_lost_command_stays_indeterminate_if_the_queue_is_full_later() {
-        assertThat(failure(new Attempt.Lost(), new Attempt.Overloaded(), new Attempt.NotLeader())
-                        .code())
-                .isEqualTo(ErrorCode.TIMEOUT);
+        assertThat(failure(LOST, OVERLOADED, NO_LEADER).code()).isEqualTo(ErrorCode.TIMEOUT);
     }
 
     @Test
     void a_forgotten_request_id_is_indeterminate_only_after_a_lost_attempt() {
-        assertThat(failure(new Attempt.Applied(1, FORGOTTEN)).code()).isEqualTo(ErrorCode.UNAVAILABLE);
-        assertThat(failure(new Attempt.Lost(), new Attempt.Applied(1, FORGOTTEN))
-                        .code())
-                .isEqualTo(ErrorCode.TIMEOUT);
+        assertThat(failure(applied(FORGOTTEN)).code()).isEqualTo(ErrorCode.UNAVAILABLE);
+        assertThat(failure(LOST, applied(FORGOTTEN)).code()).isEqualTo(ErrorCode.TIMEOUT);
     }
 
     @Test
     void a_lost_batch_with_a_forgotten_write_is_indeterminate() {
         var batched = new Reply(new Batched(1, List.of(WRITTEN, FORGOTTEN)), false);
 
-        assertThat(failure(new Attempt.Lost(), new Attempt.Applied(1, batched)).code())
-                .isEqualTo(ErrorCode.TIMEOUT);
+        assertThat(failure(LOST, applied(batched)).code()).isEqualTo(ErrorCode.TIMEOUT);
     }
 
-    private Reply outcome(Attempt... results) {
+    @SafeVarargs
+    private Reply outcome(CompletableFuture<byte[]>... results) {
         var append = append(Duration.ofSeconds(30));
-        attempts.addAll(List.of(results));
+        for (var result : results) {
+            attempts.add(result);
+        }
         append.attempt();
-        return append.result().join().reply();
+        return append.result().join();
     }
 
-    private RequestFailure failure(Attempt... results) {
+    @SafeVarargs
+    private RequestFailure failure(CompletableFuture<byte[]>... results) {
         var append = append(Duration.ofMillis(300));
-        attempts.addAll(List.of(results));
+        for (var result : results) {
+            attempts.add(result);
+        }
         append.attempt();
         await().until(() -> append.result().isDone());
         return failureOf(append);
+    }
+
+    private static CompletableFuture<byte[]> applied(Reply reply) {
+        return CompletableFuture.completedFuture(ReplyCodec.encode(reply));
     }
 
     private static ErrorCode codeOf(PendingAppend append) {
@@ -140,16 +154,16 @@ class PendingAppendTest {
         return (RequestFailure) Objects.requireNonNull(thrown.getCause());
     }
 
-    /** Returns the prepared results in order and repeats a last NotLeader. Without a result, the future never completes. */
-    private CompletableFuture<Attempt> next() {
+    /** Returns the prepared results in order and repeats a last NO_LEADER. Without a result, the future never completes. */
+    private CompletableFuture<byte[]> next() {
         var last = attempts.poll();
         if (last == null) {
             return new CompletableFuture<>();
         }
-        if (last instanceof Attempt.NotLeader && attempts.isEmpty()) {
+        if (last.equals(NO_LEADER) && attempts.isEmpty()) {
             attempts.add(last);
         }
-        return CompletableFuture.completedFuture(last);
+        return last;
     }
 
     private PendingAppend append(Duration timeout) {
@@ -169,6 +183,6 @@ class PendingAppendTest {
                 return Optional.empty();
             }
         };
-        return new PendingAppend(new byte[] {1}, Deadline.in(timeout), command -> next(), quorum, timers);
+        return new PendingAppend(this::next, ReplyCodec::decode, Deadline.in(timeout), quorum, timers);
     }
 }

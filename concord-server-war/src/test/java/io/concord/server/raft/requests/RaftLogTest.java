@@ -3,7 +3,6 @@ package io.concord.server.raft.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import io.concord.core.command.Command;
 import io.concord.core.protocol.ErrorCode;
@@ -31,7 +30,6 @@ class RaftLogTest {
     private static final int REQUESTS_IN_FLIGHT_MAX = 2;
 
     private final Keyspace keyspace = new Keyspace();
-    private final AppliedIndices applied = new AppliedIndices(Runnable::run);
     private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
     private final List<CompletableFuture<Long>> rounds = new ArrayList<>();
     private Optional<String> broken = Optional.empty();
@@ -39,8 +37,7 @@ class RaftLogTest {
     private final PauseWatch pauses = new PauseWatch(() -> System.nanoTime() + laterNanos.get());
     private final RaftLog log = new RaftLog(
             keyspace,
-            command -> new CompletableFuture<>(),
-            applied,
+            TestNodes.leader(command -> new CompletableFuture<>()),
             TestNodes.quorum(() -> broken),
             timers,
             Runnable::run,
@@ -62,36 +59,30 @@ class RaftLogTest {
     }
 
     @Test
-    void a_read_waits_until_this_node_has_applied_the_index_of_its_round() {
+    void a_read_sees_what_this_node_has_applied_at_the_end_of_its_round() {
         var read = read(Duration.ofSeconds(30));
-
-        rounds.get(0).complete(1L);
+        write("k");
         assertThat(read).isNotDone();
 
-        write("k");
+        rounds.get(0).complete(1L);
+
         assertThat(read.join().revision()).isEqualTo(1);
     }
 
     @Test
-    void a_read_completes_at_once_if_this_node_has_applied_the_index_of_its_round() {
-        write("k");
-        var read = read(Duration.ofSeconds(30));
-
-        rounds.get(0).complete(1L);
-
-        assertThat(read).isCompleted();
+    void a_read_is_unavailable_at_the_deadline_if_its_round_does_not_end() {
+        assertThat(codeOf(read(Duration.ofMillis(50)))).isEqualTo(ErrorCode.UNAVAILABLE);
     }
 
     @Test
-    void a_read_is_unavailable_at_the_deadline_if_the_node_stays_behind() {
-        var read = read(Duration.ofMillis(50));
-        rounds.get(0).complete(1L);
+    void every_listener_learns_of_applied_entries() {
+        var called = new ArrayList<String>();
+        log.onApplied(() -> called.add("watches"));
+        log.onApplied(() -> called.add("keys"));
 
-        var failure = catchThrowable(read::join);
+        log.applied();
 
-        assertThat(failure).hasCauseInstanceOf(RequestFailure.class);
-        assertThat(((RequestFailure) Objects.requireNonNull(failure.getCause())).code())
-                .isEqualTo(ErrorCode.UNAVAILABLE);
+        assertThat(called).containsExactly("watches", "keys");
     }
 
     @Test
@@ -104,16 +95,6 @@ class RaftLogTest {
         rounds.get(0).complete(0L);
         assertThat(first).isCompleted();
         assertThat(read(Duration.ofSeconds(30))).isNotDone();
-    }
-
-    @Test
-    void a_read_that_timed_out_leaves_no_wait_behind() {
-        var read = read(Duration.ofMillis(50));
-        rounds.get(0).complete(1L);
-
-        assertThat(catchThrowable(read::join)).isNotNull();
-
-        await().until(() -> applied.waiting() == 0);
     }
 
     /** Without a leader, a round takes long, and readers come and go. */
@@ -197,7 +178,6 @@ class RaftLogTest {
 
     private void write(String key) {
         keyspace.apply(1, TestWrites.put(key, "", "r-" + key));
-        applied.advance(keyspace.view().revision());
     }
 
     private static ErrorCode codeOf(CompletableFuture<?> failed) {

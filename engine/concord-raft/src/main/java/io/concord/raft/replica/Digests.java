@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Digests {
     /** The state after the entry at an index. */
-    private record Place(long index, StateMachine.Frozen state) {}
+    private record Place(long index, TimedStateMachine.Frozen state) {}
 
     private final Host host;
     private boolean underWay;
@@ -19,7 +19,7 @@ final class Digests {
         this.host = host;
     }
 
-    void add(long index, StateMachine.Frozen state) {
+    void add(long index, TimedStateMachine.Frozen state) {
         next = new Place(index, state);
         if (!underWay) {
             begin();

@@ -7,9 +7,11 @@ public sealed interface ProposalOutcome {
     /**
      * The command is committed and applied.
      *
-     * @param answer of the {@link StateMachine}; null for a change of the membership, which the state machine does not see
+     * @param answer of the {@link TimedStateMachine}; null for a change of the membership, which the state machine does not see
      */
-    record Applied(long index, @Nullable Object answer) implements ProposalOutcome {}
+    // Justification: outcomes are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    record Applied(long index, byte @Nullable [] answer) implements ProposalOutcome {}
 
     /** The command is not in the log and never will be. */
     record NotTaken() implements ProposalOutcome {}

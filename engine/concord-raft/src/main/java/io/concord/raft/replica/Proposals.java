@@ -14,8 +14,13 @@ final class Proposals {
         byIndex.put(index, new Pending(term, whenDecided));
     }
 
+    /** Returns whether a caller waits for the answer to an entry. */
+    boolean awaits(long index) {
+        return byIndex.containsKey(index);
+    }
+
     /** Reports the outcome of the proposal at an index. Called after the entry there has been committed and applied. */
-    void applied(long index, long term, @Nullable Object answer) {
+    void applied(long index, long term, byte @Nullable [] answer) {
         var pending = byIndex.remove(index);
         if (pending != null) {
             pending.whenDecided()

@@ -9,8 +9,11 @@ import io.concord.raft.consensus.Proposed;
 import io.concord.raft.consensus.Settings;
 import io.concord.raft.consensus.SnapshotMark;
 import io.concord.raft.storage.DurableStorage;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +36,7 @@ public final class Replica {
 
     private final Consensus consensus;
     private final DurableStorage storage;
-    private final StateMachine machine;
+    private final TimedStateMachine machine;
     private final Host host;
     private final Settings settings;
     private final Proposals proposals = new Proposals();
@@ -59,7 +62,7 @@ public final class Replica {
     public Replica(
             Consensus consensus,
             DurableStorage storage,
-            StateMachine machine,
+            TimedStateMachine machine,
             Host host,
             Settings settings,
             long snapshotLogBytes,
@@ -172,6 +175,15 @@ public final class Replica {
         snapshots.request(done);
     }
 
+    /** Returns all entries that the log still has, for diagnosis. */
+    public List<Entry> log() {
+        var log = new ArrayList<Entry>();
+        while (storage.firstIndex() + log.size() <= storage.lastIndex()) {
+            log.addAll(storage.entries(storage.firstIndex() + log.size(), storage.lastIndex(), APPLY_BYTES));
+        }
+        return log;
+    }
+
     /** Sets the members that the transport can reach. */
     public void connected(Set<String> ids, long now) {
         consensus.connected(ids, now);
@@ -235,12 +247,14 @@ public final class Replica {
     private void restore() {
         try (var source = storage.openSnapshot();
                 var content = source.content()) {
-            machine.restore(content);
+            machine.readContentFrom(new DataInputStream(content));
             appliedIndex = source.mark().index();
             appliedTerm = source.mark().term();
             appliedTimeMillis = source.mark().timeMillis();
         } catch (IOException e) {
             throw new UncheckedIOException("the snapshot cannot be read", e);
+        } catch (Exception e) {
+            throw unchecked(e);
         }
     }
 
@@ -260,8 +274,10 @@ public final class Replica {
     }
 
     private void apply() {
+        var formatLevel = formatLevel();
         while (appliedIndex < consensus.commitIndex()) {
             for (var entry : storage.entries(appliedIndex + 1, consensus.commitIndex(), APPLY_BYTES)) {
+                machine.advance(entry.index(), entry.timeMillis(), formatLevel);
                 var answer = apply(entry);
                 appliedIndex = entry.index();
                 appliedTerm = entry.term();
@@ -272,11 +288,18 @@ public final class Replica {
         }
     }
 
-    private @Nullable Object apply(Entry entry) {
+    private static RuntimeException unchecked(Exception e) {
+        return e instanceof RuntimeException same ? same : new IllegalStateException("the state machine has failed", e);
+    }
+
+    private byte @Nullable [] apply(Entry entry) {
         if (entry.kind() == Entry.Kind.COMMAND) {
-            return machine.apply(entry.index(), entry.timeMillis(), entry.data());
+            try {
+                return machine.apply(entry.data(), 0, entry.data().length, proposals.awaits(entry.index()));
+            } catch (Exception e) {
+                throw unchecked(e);
+            }
         }
-        machine.pass(entry.timeMillis());
         if (entry.kind() == Entry.Kind.CHECKPOINT) {
             digests.add(
                     entry.index(),

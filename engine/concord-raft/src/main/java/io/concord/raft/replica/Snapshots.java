@@ -22,7 +22,7 @@ final class Snapshots {
     private static final int SPACE_CHECKS = 8;
 
     private final DurableStorage storage;
-    private final StateMachine machine;
+    private final TimedStateMachine machine;
     private final Host host;
     private final long electionMillis;
     private final long logBytes;
@@ -43,7 +43,7 @@ final class Snapshots {
      */
     Snapshots(
             DurableStorage storage,
-            StateMachine machine,
+            TimedStateMachine machine,
             Host host,
             long electionMillis,
             long logBytes,

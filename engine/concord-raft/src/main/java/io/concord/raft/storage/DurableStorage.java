@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A member's data on disk. After the first disk error every call fails, because it is no longer certain what is on disk. */
 public final class DurableStorage implements RaftStorage, AutoCloseable {
+    /** The size limit of the data of one entry. */
+    public static final int ENTRY_BYTES_MAX = LogRecord.DATA_BYTES_MAX;
+
     private static final System.Logger LOG = System.getLogger(DurableStorage.class.getName());
 
     /**

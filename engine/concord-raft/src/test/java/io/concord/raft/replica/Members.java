@@ -8,6 +8,8 @@ import io.concord.raft.consensus.Self;
 import io.concord.raft.consensus.Settings;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FakeDisk;
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -244,14 +246,14 @@ final class Members {
     }
 
     /** A state machine whose state always has the same size. */
-    private final class Bytes implements StateMachine {
+    private final class Bytes implements TimedStateMachine {
         @Override
-        public byte[] apply(long index, long timeMillis, byte[] command) {
+        public byte[] apply(byte[] command, int offset, int length, boolean answers) {
             return command;
         }
 
         @Override
-        public void pass(long timeMillis) {}
+        public void advance(long index, long timeMillis, int formatLevel) {}
 
         @Override
         public Frozen freeze(int formatLevel) {
@@ -269,8 +271,13 @@ final class Members {
         }
 
         @Override
-        public void restore(InputStream in) throws IOException {
-            in.readAllBytes();
+        public void readContentFrom(DataInput in) throws IOException {
+            ((InputStream) in).readAllBytes();
+        }
+
+        @Override
+        public void writeContentTo(DataOutput out) throws IOException {
+            freeze(1).writeTo((OutputStream) out);
         }
     }
 }

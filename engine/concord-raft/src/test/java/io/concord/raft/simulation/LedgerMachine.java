@@ -12,11 +12,12 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
-import io.concord.raft.replica.StateMachine;
+import io.concord.raft.replica.TimedStateMachine;
+import java.io.DataInput;
 import java.io.DataInputStream;
+import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -25,7 +26,7 @@ import java.util.Arrays;
  * A state that depends on every command and its index, and reports each command to the ledger. The product's own keyspace decides
  * whether a command takes effect, because it remembers requests: each command is a write with the request id of its client.
  */
-final class LedgerMachine implements StateMachine {
+final class LedgerMachine implements TimedStateMachine {
     private static final Author AUTHOR = new Author("", "alice");
     private static final Operation INCREMENT =
             new DataOperation.Increment(new EntryName(Namespace.DEFAULT, new Key("counter")), 1, 0, Expiry.never());
@@ -37,6 +38,8 @@ final class LedgerMachine implements StateMachine {
     private final Ledger ledger;
     private final boolean remembering;
     private final Keyspace keyspace = new Keyspace();
+    private long at;
+    private long timeMillis;
     private long index;
     private long state;
 
@@ -61,12 +64,12 @@ final class LedgerMachine implements StateMachine {
     }
 
     @Override
-    public byte[] apply(long at, long timeMillis, byte[] command) {
+    public byte[] apply(byte[] command, int offset, int length, boolean answers) {
         var id = ByteBuffer.wrap(command).getLong();
         index = at;
         ledger.applied(member, at, id);
         ledger.stamps().applied(member, at, timeMillis);
-        if (!keyspace.apply(timeMillis, write(id, at)).reply().replayed()) {
+        if (!keyspace.apply(timeMillis, write(id)).reply().replayed()) {
             ledger.tookEffect(member, at, id);
         }
         state = ((state * 31 + Arrays.hashCode(command)) * 31 + at) * 31 + timeMillis;
@@ -76,9 +79,12 @@ final class LedgerMachine implements StateMachine {
     }
 
     @Override
-    public void pass(long timeMillis) {}
+    public void advance(long next, long nextMillis, int formatLevel) {
+        at = next;
+        timeMillis = nextMillis;
+    }
 
-    private Command write(long id, long at) {
+    private Command write(long id) {
         var request = remembering ? "r" + id : "r" + id + "-at-" + at;
         return new Command.Write(
                 new Origin(AUTHOR, new RequestId(request), 1, 1), Command.Write.NO_DEADLINE, INCREMENT);
@@ -90,8 +96,13 @@ final class LedgerMachine implements StateMachine {
     }
 
     @Override
-    public void restore(InputStream in) throws IOException {
-        var data = new DataInputStream(in);
+    public void writeContentTo(DataOutput out) throws IOException {
+        freeze(1).writeTo((OutputStream) out);
+    }
+
+    @Override
+    public void readContentFrom(DataInput in) throws IOException {
+        var data = (DataInputStream) in;
         index = data.readLong();
         state = data.readLong();
         data.readNBytes(data.readInt());

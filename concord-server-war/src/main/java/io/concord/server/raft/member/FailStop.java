@@ -1,4 +1,4 @@
-package io.concord.server.raft.node;
+package io.concord.server.raft.member;
 
 import java.lang.System.Logger.Level;
 import java.util.Optional;
@@ -8,22 +8,22 @@ import java.util.concurrent.atomic.AtomicReference;
  * Stops the node after an error that must never happen. It keeps the first reason, and nothing is acknowledged afterwards. Only a
  * restart can bring the node back.
  */
-final class FailStop {
+public final class FailStop {
     private static final System.Logger LOG = System.getLogger(FailStop.class.getName());
 
     private final AtomicReference<String> reason = new AtomicReference<>();
     private final Runnable stop;
 
     /** @param stop leaves the cluster; called at most once, on a thread of its own */
-    FailStop(Runnable stop) {
+    public FailStop(Runnable stop) {
         this.stop = stop;
     }
 
-    Optional<String> reason() {
+    public Optional<String> reason() {
         return Optional.ofNullable(reason.get());
     }
 
-    void fail(String what, Throwable cause) {
+    public void fail(String what, Throwable cause) {
         if (reason.compareAndSet(null, what + ": " + cause)) {
             LOG.log(
                     Level.ERROR,

@@ -1,9 +1,11 @@
 package io.concord.server.raft.peers;
 
-import io.concord.server.raft.Dialect;
+import io.concord.core.format.FormatException;
 import io.concord.server.service.MemberReport;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -11,19 +13,38 @@ import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Sends {@link PeerMessage}s over the channel that Raft uses. */
-public final class PeerMessageSender implements PeerSender {
-    private static final System.Logger LOG = System.getLogger(PeerMessageSender.class.getName());
+/** Sends and receives {@link PeerMessage}s on the channel that Raft uses. They have no header, and bypass flow control. */
+public final class PeerChannel implements PeerSender {
+    private static final System.Logger LOG = System.getLogger(PeerChannel.class.getName());
 
     private final JChannel channel;
     private final Dialect dialect;
     private final Function<String, @Nullable Address> addresses;
 
     /** @param addresses returns the address of a member; null if unknown */
-    public PeerMessageSender(JChannel channel, Dialect dialect, Function<String, @Nullable Address> addresses) {
+    public PeerChannel(JChannel channel, Dialect dialect, Function<String, @Nullable Address> addresses) {
         this.channel = channel;
         this.dialect = dialect;
         this.addresses = addresses;
+    }
+
+    /** Returns whether a message without a header is a {@link PeerMessage}. */
+    public static boolean carries(Message message) {
+        return message.isFlagSet(Message.Flag.NO_FC);
+    }
+
+    /** Decodes a message, and passes it on with a function that replies. */
+    public void receive(Message message, BiConsumer<PeerMessage, Consumer<PeerMessage>> recipient) {
+        try {
+            recipient.accept(
+                    PeerMessageCodec.decode(
+                            message.getArray(), message.getOffset(), message.getLength(), dialect.versions()),
+                    reply -> send(message.getSrc(), reply));
+        } catch (FormatException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "message from " + message.getSrc() + " was not understood and is ignored: " + e.getMessage());
+        }
     }
 
     @Override
@@ -42,7 +63,7 @@ public final class PeerMessageSender implements PeerSender {
      *
      * @return false if the message was certainly not sent; true does not mean that it arrives
      */
-    boolean send(@Nullable Address to, PeerMessage message) {
+    private boolean send(@Nullable Address to, PeerMessage message) {
         try {
             channel.send(new BytesMessage(to, encoded(to, message)).setFlag(Message.Flag.NO_FC));
             return true;

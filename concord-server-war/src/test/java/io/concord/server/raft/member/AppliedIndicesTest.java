@@ -1,4 +1,4 @@
-package io.concord.server.raft.requests;
+package io.concord.server.raft.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,17 +38,6 @@ class AppliedIndicesTest {
 
         assertThat(patient).isNotDone();
         assertThat(indices.waiting()).isEqualTo(1);
-    }
-
-    @Test
-    void every_listener_is_called_after_each_advance() {
-        var called = new ArrayList<String>();
-        indices.onAdvance(() -> called.add("watches"));
-        indices.onAdvance(() -> called.add("keys"));
-
-        indices.advance(1);
-
-        assertThat(called).containsExactly("watches", "keys");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.concord.server.raft.node;
+package io.concord.server.raft.member;
 
 import io.concord.raft.replica.Replica;
 import io.concord.raft.replica.ReplicaStatus;

@@ -1,4 +1,4 @@
-package io.concord.server.raft;
+package io.concord.server.raft.member;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

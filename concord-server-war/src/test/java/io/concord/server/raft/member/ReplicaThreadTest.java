@@ -1,4 +1,4 @@
-package io.concord.server.raft.node;
+package io.concord.server.raft.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,9 +9,12 @@ import io.concord.raft.consensus.Self;
 import io.concord.raft.consensus.Settings;
 import io.concord.raft.replica.ProposalOutcome;
 import io.concord.raft.replica.Replica;
-import io.concord.raft.replica.StateMachine;
+import io.concord.raft.replica.TimedStateMachine;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FakeDisk;
+import io.concord.server.raft.node.NodeCluster;
+import java.io.DataInput;
+import java.io.DataOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -136,8 +139,7 @@ class ReplicaThreadTest {
         var storage = DurableStorage.open(
                 on, new DurableStorage.Origin(self.id(), self.incarnation(), true), DurableStorage.Options.DEFAULT);
         var consensus = new Consensus(SETTINGS, self, storage, new Random(1), ReplicaThread.nowMillis());
-        var digests = new DigestWatch(self.id(), () -> 1, id -> true, () -> {}, reason -> {});
-        var host = new ReplicaHost(wire, Runnable::run, running, digests, failStop, new NodeEvents(self.id()));
+        var host = new ReplicaHost(wire, Runnable::run, running, failStop, new MemberObserver() {});
         var started = new Replica(consensus, storage, new PickyMachine(), host, SETTINGS, 1 << 20, 1);
         running.start(started);
         return started;
@@ -156,11 +158,11 @@ class ReplicaThreadTest {
     }
 
     /** Applies every command except one. */
-    private static final class PickyMachine implements StateMachine {
+    private static final class PickyMachine implements TimedStateMachine {
         static final int POISON = 13;
 
         @Override
-        public byte[] apply(long index, long timeMillis, byte[] command) {
+        public byte[] apply(byte[] command, int offset, int length, boolean answers) {
             if (command[0] == POISON) {
                 throw new IllegalStateException("not to be applied");
             }
@@ -168,7 +170,7 @@ class ReplicaThreadTest {
         }
 
         @Override
-        public void pass(long timeMillis) {}
+        public void advance(long index, long timeMillis, int formatLevel) {}
 
         @Override
         public Frozen freeze(int formatLevel) {
@@ -186,8 +188,13 @@ class ReplicaThreadTest {
         }
 
         @Override
-        public void restore(InputStream in) throws IOException {
-            in.readAllBytes();
+        public void readContentFrom(DataInput in) throws IOException {
+            ((InputStream) in).readAllBytes();
+        }
+
+        @Override
+        public void writeContentTo(DataOutput out) throws IOException {
+            freeze(1).writeTo((OutputStream) out);
         }
     }
 }

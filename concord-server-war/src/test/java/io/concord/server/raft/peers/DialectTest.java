@@ -1,4 +1,4 @@
-package io.concord.server.raft;
+package io.concord.server.raft.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.concord.server.raft;
+package io.concord.server.raft.peers;
 
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
@@ -17,6 +17,8 @@ import org.jgroups.util.ExtendedUUID;
  * <p>Each member announces the highest {@link FormatLevel} that it reads as a part of its address. The others know it as soon as
  * the member is in the view, before it has sent anything. Releases without format levels ignore this part.
  *
+ * <p>A release must send no new kind of message to a member that does not announce its level.
+ *
  * @param versions the versions of all formats at each level
  * @param level the format level of the cluster as this node knows it; the cluster may have reached a higher one, but never a
  *     lower one
@@ -26,12 +28,12 @@ public record Dialect(FormatVersions versions, IntSupplier level) {
     private static final byte[] KEY = "format".getBytes(StandardCharsets.US_ASCII);
 
     /** Returns a new address that announces a format level. */
-    static ExtendedUUID address(int level) {
+    public static ExtendedUUID address(int level) {
         return ExtendedUUID.randomUUID().put(KEY, new ByteWriter().u16(level).toByteArray());
     }
 
     /** Returns the format level that an address announces; {@link FormatLevel#FIRST} if it announces none. */
-    static int announcedBy(Address address) {
+    public static int announcedBy(Address address) {
         var bytes = address instanceof ExtendedUUID extended ? extended.get(KEY) : null;
         if (bytes == null) {
             return FormatLevel.FIRST;

@@ -1,38 +1,33 @@
-package io.concord.server.raft.node;
+package io.concord.server.raft.member;
 
 import io.concord.raft.consensus.Envelope;
 import io.concord.raft.replica.Host;
-import io.concord.server.raft.NoticeLimit;
 import java.lang.System.Logger.Level;
-import java.util.HexFormat;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Connects a replica to its node: the channel, the threads, the operator's log and the event listeners. */
+/** Connects a replica to the channel, the threads, the operator's log and the observer. */
 final class ReplicaHost implements Host {
     private static final System.Logger LOG = System.getLogger(ReplicaHost.class.getName());
 
     private final Consumer<Envelope> wire;
     private final Executor background;
     private final ReplicaThread thread;
-    private final DigestWatch digests;
     private final FailStop failStop;
-    private final NodeEvents events;
+    private final MemberObserver observer;
     private final NoticeLimit notices = new NoticeLimit();
 
     ReplicaHost(
             Consumer<Envelope> wire,
             Executor background,
             ReplicaThread thread,
-            DigestWatch digests,
             FailStop failStop,
-            NodeEvents events) {
+            MemberObserver observer) {
         this.wire = wire;
         this.background = background;
         this.thread = thread;
-        this.digests = digests;
         this.failStop = failStop;
-        this.events = events;
+        this.observer = observer;
     }
 
     @Override
@@ -70,18 +65,18 @@ final class ReplicaHost implements Host {
 
     @Override
     public void digest(long index, byte[] digest) {
-        digests.own(new DigestWatch.Checkpoint(index, HexFormat.of().formatHex(digest)));
+        observer.digest(index, digest);
     }
 
     @Override
     public void snapshotCreated(long index) {
-        events.snapshotCreated(index);
+        observer.snapshotCreated(index);
     }
 
     @Override
     public void snapshotInstalled(long index, String from) {
         notice("installed the snapshot up to index " + index + " from " + from);
-        events.snapshotInstalled(index, from);
+        observer.snapshotInstalled(index, from);
     }
 
     @Override

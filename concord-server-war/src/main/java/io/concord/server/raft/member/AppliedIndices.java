@@ -1,10 +1,8 @@
-package io.concord.server.raft.requests;
+package io.concord.server.raft.member;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -12,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * The callers that wait until this node has applied an index of the log. Their futures complete on an executor, not on the thread
  * that applies.
  */
-public final class AppliedIndices {
+final class AppliedIndices {
     /** @param ticket distinguishes callers that wait for the same index */
     private record Waiter(long index, long ticket) {
         private static final Comparator<Waiter> ORDER =
@@ -25,9 +23,8 @@ public final class AppliedIndices {
     private final AtomicLong tickets = new AtomicLong();
     private final Executor executor;
     private volatile long applied;
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    public AppliedIndices(Executor executor) {
+    AppliedIndices(Executor executor) {
         this.executor = executor;
     }
 
@@ -47,15 +44,9 @@ public final class AppliedIndices {
         return future;
     }
 
-    /** Adds a listener. It runs after each advance, on the thread that applies, so it must not wait. */
-    void onAdvance(Runnable listener) {
-        listeners.add(listener);
-    }
-
     /** Records that this node has applied all entries up to {@code index}. Called by the thread that applies. */
-    public void advance(long index) {
+    void advance(long index) {
         applied = index;
-        listeners.forEach(Runnable::run);
         if (!waiting.isEmpty()) {
             release(index);
         }

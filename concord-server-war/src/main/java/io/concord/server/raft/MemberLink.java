@@ -1,0 +1,117 @@
+package io.concord.server.raft;
+
+import io.concord.core.format.Format;
+import io.concord.raft.consensus.Envelope;
+import io.concord.raft.consensus.EnvelopeCodec;
+import io.concord.raft.replica.ReplicaStatus;
+import io.concord.server.raft.member.MemberSetup;
+import io.concord.server.raft.member.RaftMember;
+import io.concord.server.raft.peers.Dialect;
+import io.concord.server.raft.peers.PeerChannel;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jgroups.Address;
+import org.jgroups.BytesMessage;
+import org.jgroups.Message;
+import org.jgroups.View;
+import org.jgroups.protocols.raft.RAFT;
+import org.jgroups.raft.util.Utils;
+import org.jgroups.util.ExtendedUUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member with its place in a JGroups stack. It carries the messages of consensus without waiting and without guaranteeing
+ * delivery, because the algorithm itself deals with loss, repetition and order.
+ */
+final class MemberLink {
+    private static final System.Logger LOG = System.getLogger(ConcordRaft.class.getName());
+
+    private final Map<String, Address> addresses = new ConcurrentHashMap<>();
+    private final RAFT protocol;
+    private final Dialect dialect;
+    private final PeerChannel peers;
+    private final RaftMember member;
+
+    MemberLink(RAFT protocol, MemberSetup setup, Consumer<ReplicaStatus> roles) {
+        this.protocol = protocol;
+        this.dialect = new Dialect(setup.versions(), () -> member().status().formatLevel());
+        this.peers = new PeerChannel(protocol.getProtocolStack().getChannel(), dialect, this::addressOf);
+        this.member = new RaftMember(setup, protocol.stateMachine(), this::send, peers);
+        member.onLeadershipChange(roles);
+        roles.accept(member.status());
+    }
+
+    RaftMember member() {
+        return member;
+    }
+
+    /** Returns the address at which a member was last seen; null if never. */
+    @Nullable Address addressOf(String memberId) {
+        return memberId.equals(protocol.raftId()) ? protocol.getAddress() : addresses.get(memberId);
+    }
+
+    void onView(View view) {
+        var formatLevels = new HashMap<String, Integer>();
+        for (var address : view.getMembers()) {
+            var memberId = Utils.extractRaftId(address);
+            if (memberId != null && !address.equals(protocol.getAddress())) {
+                addresses.put(memberId, address);
+                formatLevels.put(memberId, Dialect.announcedBy(address));
+            }
+        }
+        member.connected(formatLevels);
+    }
+
+    void disconnected() {
+        addresses.clear();
+    }
+
+    void receive(Message message) {
+        if (message.getHeader(protocol.getId()) == null) {
+            peers.receive(message, member::receive);
+            return;
+        }
+        try {
+            var envelope = EnvelopeCodec.decode(
+                    message.getArray(), message.getOffset(), message.getLength(), dialect.versions());
+            if (!isFrom(envelope.from(), message.src())) {
+                LOG.log(
+                        Level.WARNING,
+                        "ignoring a consensus message from {0}, which claims to come from member {1}",
+                        message.src(),
+                        envelope.from());
+            } else if (envelope.to().equals(protocol.raftId())) {
+                addresses.put(envelope.from(), message.src());
+                member.receive(envelope, Dialect.announcedBy(message.src()));
+            }
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "consensus message from " + message.src() + " was not understood and is ignored", e);
+        }
+    }
+
+    /**
+     * Queues a message, or drops it if the destination was never seen. The replica's thread never writes to a socket: that would
+     * gain 5 %, but one stuck member could stop it.
+     */
+    private void send(Envelope envelope) {
+        var destination = addresses.get(envelope.to());
+        if (destination != null) {
+            var version = dialect.versions().at(dialect.levelFor(destination), Format.RAFT_MESSAGE);
+            protocol.getDownProtocol()
+                    .down(new BytesMessage(destination, EnvelopeCodec.encode(envelope, version))
+                            .putHeader(protocol.getId(), ConsensusHeader.INSTANCE)
+                            .setFlag(Message.Flag.NO_RELIABILITY, Message.Flag.NO_FC));
+        }
+    }
+
+    /**
+     * Returns whether the sender of a message is the member that the message names. Otherwise a member could redirect messages
+     * for another member to itself.
+     */
+    private static boolean isFrom(String memberId, Address source) {
+        return source instanceof ExtendedUUID && memberId.equals(Utils.extractRaftId(source));
+    }
+}

@@ -1,0 +1,38 @@
+package io.concord.raft.replica;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import org.jgroups.raft.StateMachine;
+
+/**
+ * A state machine of JGroups-raft that also knows the index and the time of its commands, and whose snapshots do not stop it.
+ * One thread calls it. {@link #apply} is deterministic and never throws for bad input: an exception stops the member for good.
+ * Only the member whose caller waits asks it for an answer. {@link #readContentFrom} gets a {@link java.io.DataInputStream}.
+ */
+public interface TimedStateMachine extends StateMachine {
+    /**
+     * Announces the next entry of the log. If the entry is a command, {@link #apply} follows.
+     *
+     * @param timeMillis the cluster's time of the entry: milliseconds since roughly the founding of the cluster. It never
+     *     decreases, and between two entries it never advances by more than the real time, except for a fraction of a
+     *     millisecond
+     * @param formatLevel the committed format level, which all members read
+     */
+    void advance(long index, long timeMillis, int formatLevel);
+
+    /**
+     * Returns the present state, in the form of {@link #writeContentTo}. Another thread may write it while this one applies
+     * more commands.
+     *
+     * @param formatLevel format level of the cluster at this point in the log, so that all members write the same
+     */
+    Frozen freeze(int formatLevel);
+
+    /** A state that no longer changes. */
+    interface Frozen {
+        void writeTo(OutputStream out) throws IOException;
+
+        /** Returns a digest that is equal for equal states. Reads the whole state. */
+        byte[] digest();
+    }
+}
