@@ -50,6 +50,9 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
     /** Few jobs wait, because snapshots and digests each start a job only after their previous one. */
     private static final int BACKGROUND_JOBS_MAX = 64;
 
+    /** After a longer wait, as in a paused process, the caller of a change may have given up and done something else. */
+    private static final long CHANGE_WAIT_MILLIS_MAX = 1_000;
+
     /** A change of the membership or the format level. */
     private interface Change {
         Proposed on(Replica replica, long now, Consumer<ProposalOutcome> whenDecided);
@@ -249,7 +252,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
 
     public void receive(PeerMessage message, Consumer<PeerMessage> reply) {
         if (message instanceof PeerMessage.Submit submit) {
-            submitter.onSubmit(submit, reply);
+            submitter.onSubmit(submit, machine::portable, reply);
         } else if (message instanceof PeerMessage.Answer answer) {
             submitter.onAnswer(answer);
         } else {
@@ -296,7 +299,12 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
     }
 
     private CompletableFuture<byte @Nullable []> change(Change change) {
+var askedMillis = ReplicaThread.nowMillis();
         return onThread((member, now, result) -> {
+if (ReplicaThread.nowMillis() - askedMillis > CHANGE_WAIT_MILLIS_MAX) {
+result.completeExceptionally(UnavailableException.notNow("this node could not begin in time. Nothing happened; retry"));
+return;
+}
             var proposed = change.on(member, now, outcome -> {
                 if (outcome instanceof ProposalOutcome.Applied) {
                     result.complete(null);

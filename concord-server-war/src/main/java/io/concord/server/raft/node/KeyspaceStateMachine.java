@@ -1,6 +1,6 @@
 package io.concord.server.raft.node;
 
-import io.concord.core.command.ReplyCodec;
+import io.concord.server.raft.requests.Replies;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.state.Keyspace;
@@ -27,12 +27,14 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     private final Formats formats;
     private final AppliedTime time;
     private final LongConsumer applyNanos;
+    private final Replies replies;
     private long timeMillis;
     private int formatLevel = FormatLevel.FIRST;
 
     KeyspaceStateMachine(Keyspace keyspace, Formats formats, AppliedTime time, LongConsumer applyNanos) {
         this.keyspace = keyspace;
         this.formats = formats;
+this.replies = new Replies(formats.versions());
         this.time = time;
         this.applyNanos = applyNanos;
     }
@@ -51,7 +53,17 @@ final class KeyspaceStateMachine implements TimedStateMachine {
         var command = length == data.length ? data : Arrays.copyOfRange(data, offset, offset + length);
         var reply = keyspace.apply(timeMillis, formats.decoder().apply(command)).reply();
         applyNanos.accept(System.nanoTime() - start);
-        return answers ? ReplyCodec.encode(reply, formats.versions().at(formatLevel, Format.REPLY)) : null;
+        return answers ? replies.answer(reply, formatLevel) : null;
+    }
+
+    /** Returns the owner of this machine's answers. */
+    Replies replies() {
+        return replies;
+    }
+
+    @Override
+    public byte[] portable(byte[] answer) {
+        return replies.portable(answer);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.concord.server.raft.node;
 
+import io.concord.server.raft.requests.Replies;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.consensus.Settings;
@@ -135,13 +136,14 @@ public final class RaftNode implements AutoCloseable {
         this.threads = new RaftThreads(config.requestsInFlightMax());
         this.events = new NodeEvents(config.nodeId());
         this.digests = new DigestWatch(config.nodeId(), this::majority, this::isVoter, this::report, this::exclude);
-        var opened = open(formats, times);
+        var store = new KeyspaceStateMachine(keyspace, formats, time, times.applyNanos());
+var opened = open(store, formats, times);
         this.member = opened.member();
         this.cluster = cluster(version, formats.versions().newestLevel());
         this.control = new RaftControl(opened, cluster, threads.timers(), threads.answers(), pauses);
         this.pings = pings();
         this.log =
-                log(opened.log(), new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
+                log(opened.log(), store.replies(), new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
         member.onLeadershipChange(this::leadershipChanged);
     }
 
@@ -244,7 +246,7 @@ public final class RaftNode implements AutoCloseable {
         return isAlone() ? Level.DEBUG : Level.INFO;
     }
 
-    private MemberNetwork.Opened open(Formats formats, Times times) {
+    private MemberNetwork.Opened open(KeyspaceStateMachine store, Formats formats, Times times) {
         var setup = new MemberSetup(
                 storage,
                 config.members().stream().map(Member::id).toList(),
@@ -254,7 +256,6 @@ public final class RaftNode implements AutoCloseable {
                 threads.completions(),
                 failStop,
                 new Observer(times.commitNanos()));
-        var store = new KeyspaceStateMachine(keyspace, formats, time, times.applyNanos());
         try {
             return DataDirectory.restore(config, () -> network.open(setup, store));
         } catch (RuntimeException e) {
@@ -290,10 +291,11 @@ public final class RaftNode implements AutoCloseable {
                 clock);
     }
 
-    private RaftLog log(Settable raft, LevelGate levels) {
+    private RaftLog log(Settable raft, Replies replies, LevelGate levels) {
         return new RaftLog(
                 keyspace,
-                raft,
+raft,
+replies,
                 cluster,
                 threads.timers(),
                 threads.answers(),

@@ -1,5 +1,6 @@
 package io.concord.server.raft.peers;
 
+import java.util.function.UnaryOperator;
 import io.concord.raft.replica.ProposalOutcome;
 import io.concord.raft.replica.ReplicaStatus;
 import java.util.Map;
@@ -80,10 +81,13 @@ public final class Submitter {
     }
 
     /** Handles a command from a peer that takes this node for the leader. */
-    public void onSubmit(PeerMessage.Submit submit, Consumer<PeerMessage> reply) {
+    public void onSubmit(PeerMessage.Submit submit, UnaryOperator<byte[]> portable, Consumer<PeerMessage> reply) {
         // The peer's caller may read its write there at once, as a request for a lock does.
         submitLocally(submit.command(), reportCommits)
-                .thenAcceptAsync(attempt -> reply.accept(new PeerMessage.Answer(submit.id(), attempt)), executor);
+                .thenAcceptAsync(attempt -> {
+var sent = attempt instanceof Attempt.Applied applied ? new Attempt.Applied(applied.index(), portable.apply(applied.answer())) : attempt;
+reply.accept(new PeerMessage.Answer(submit.id(), sent));
+}, executor);
     }
 
     public void onAnswer(PeerMessage.Answer answer) {

@@ -2,9 +2,7 @@ package io.concord.server.raft.requests;
 
 import io.concord.core.command.Command;
 import io.concord.core.command.CommandCodec;
-import io.concord.core.command.ReplyCodec;
 import io.concord.core.format.Format;
-import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.RequestFailure;
@@ -41,10 +39,6 @@ public final class LevelGate {
     /** Encodes a command that may be in the log, in a version that all members read. */
     byte[] encode(Command command) {
         return CommandCodec.encode(command, formats.versions().at(level.getAsInt(), Format.COMMAND));
-    }
-
-    Reply decode(byte[] reply) {
-        return ReplyCodec.decode(reply, formats.versions());
     }
 
     private RequestFailure refusal(int needed) {

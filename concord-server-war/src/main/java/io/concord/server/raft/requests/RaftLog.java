@@ -35,6 +35,7 @@ import org.jgroups.raft.Settable;
 public final class RaftLog implements ReplicatedLog, AutoCloseable {
     private final Keyspace keyspace;
     private final Settable raft;
+    private final Replies replies;
     private final Quorum quorum;
     private final ScheduledExecutorService scheduler;
     private final Executor answers;
@@ -64,6 +65,7 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
     public RaftLog(
             Keyspace keyspace,
             Settable raft,
+Replies replies,
             Quorum quorum,
             ScheduledExecutorService scheduler,
             Executor answers,
@@ -74,6 +76,7 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
             int requestsInFlightMax) {
         this.keyspace = keyspace;
         this.raft = raft;
+this.replies = replies;
         this.quorum = quorum;
         this.scheduler = scheduler;
         this.answers = answers;
@@ -261,7 +264,7 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
     private CompletableFuture<Reply> start(Command command, Deadline deadline, Options options) {
         var bytes = levels.encode(command);
         var append = new PendingAppend(
-                () -> raft.setAsync(bytes, 0, bytes.length, options), levels::decode, deadline, quorum, scheduler);
+                () -> raft.setAsync(bytes, 0, bytes.length, options), replies::reply, deadline, quorum, scheduler);
         append.attempt();
         return append.result();
     }

@@ -126,6 +126,18 @@ class RaftControlTest {
                         .withMessageContaining("this node stood still for 3000 ms"));
     }
 
+    @Test
+    void a_change_of_the_members_that_has_waited_for_the_replica_is_refused() {
+        holdReplica();
+        var change = control.finishUpgrade(NodeCluster.deadline());
+        var askedAfterMillis = member.standstillMillis();
+
+        await().until(() -> member.standstillMillis() > askedAfterMillis + 1_100);
+        holding.countDown();
+
+        assertThat(change.toCompletableFuture()).failsWithin(NodeCluster.TIMEOUT).withThrowableThat().withMessageContaining("could not begin in time");
+    }
+
     /** Keeps the replica's thread busy until {@link #holding} is released. */
     private void holdReplica() {
         isHeld.set(true);

@@ -3,6 +3,8 @@ package io.concord.server.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.core.operation.DataOperation;
+import io.concord.core.command.Command;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOutcome;
@@ -62,6 +64,27 @@ class RaftNodeTest {
 
             assertThat(get(node(i + 1), "k")).isEqualTo("v" + i);
             assertThat(get(node(i + 2), "k")).isEqualTo("v" + i);
+        }
+    }
+
+    @Test
+    void a_large_value_in_a_reply_reaches_every_node_and_the_leader_does_not_copy_it() {
+        var leader = cluster.leader();
+        NodeCluster.put(leader, "large", new byte[100_000]);
+        for (var id : ALL) {
+            var write = TestWrites.put("large", new byte[100_000], "large-" + id);
+            var put = (DataOperation.Put) write.operation();
+            var stored = NodeCluster.view(leader).get(put.at()).orElseThrow().value();
+            var swap = new DataOperation.Put(put.at(), put.value(), put.precondition(), put.expiry(), true);
+
+            var reply = cluster.node(id).log()
+                    .append(new Command.Write(write.origin(), Command.Write.NO_DEADLINE, swap), NodeCluster.deadline())
+                    .toCompletableFuture().join();
+
+            var previous = assertThat(reply.outcome().returned().get(0).value()).isEqualTo(stored);
+            if (cluster.node(id) == leader) {
+                previous.isSameAs(stored);
+            }
         }
     }
 

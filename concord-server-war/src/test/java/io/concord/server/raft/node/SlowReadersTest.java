@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.core.format.FormatVersions;
+import io.concord.server.raft.requests.Replies;
 import io.concord.core.command.Command;
 import io.concord.core.command.ReplyCodec;
 import io.concord.core.operation.DataOutcome;
@@ -87,6 +89,7 @@ class SlowReadersTest {
         return new RaftLog(
                 new Keyspace(),
                 TestNodes.leader(command -> CompletableFuture.completedFuture(ReplyCodec.encode(written))),
+new Replies(FormatVersions.CURRENT),
                 TestNodes.quorum(Optional::empty),
                 threads.timers(),
                 answers,

@@ -28,6 +28,14 @@ public interface TimedStateMachine extends StateMachine {
      */
     Frozen freeze(int formatLevel);
 
+    /**
+     * Returns an answer of {@link #apply} in the form for another member. So {@code apply} may leave a large answer uncopied. Any
+     * thread may call this.
+     */
+    default byte[] portable(byte[] answer) {
+        return answer;
+    }
+
     /** A state that no longer changes. */
     interface Frozen {
         void writeTo(OutputStream out) throws IOException;
