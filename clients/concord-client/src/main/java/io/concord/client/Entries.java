@@ -149,7 +149,7 @@ public interface Entries<V> {
     /**
      * Returns the entries whose keys begin with a prefix, in the order of the keys. The iterator reads them page by page, all as
      * they were when it read the first page. If it takes so long that the cluster no longer knows that state, it throws a {@link
-     * RefusedException} with the code {@code compacted}. The value of a JSON entry comes without its white space.
+     * RefusedException} with the code {@code compacted}. The value of a JSON entry may come without its white space.
      */
     Iterable<Entry<V>> list(String prefix);
 

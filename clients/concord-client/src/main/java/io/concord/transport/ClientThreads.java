@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * The daemon threads of one connection: workers for its queue, which never block, a timer, one thread for each subscription and
- * each standing connection, and callback threads. These complete stages, run the code that depends on them, and send and receive, because the JDK's HTTP client
+ * The daemon threads of one connection: workers for its queue, which never block, a timer, one thread for each subscription, and
+ * callback threads. These complete stages, run the code that depends on them, and send and receive, because the JDK's HTTP client
  * waits for DNS.
  */
 final class ClientThreads implements AutoCloseable {
@@ -28,7 +28,6 @@ final class ClientThreads implements AutoCloseable {
 
     private final int connection = CONNECTIONS.incrementAndGet();
     private final ThreadFactory watchers = named("watch");
-    private final ThreadFactory readers = named("reader");
     private final ThreadFactory listeners = named("listener");
     private final ThreadPoolExecutor workers;
     private final ThreadPoolExecutor callbacks;
@@ -104,20 +103,9 @@ final class ClientThreads implements AutoCloseable {
         return watchers.newThread(task);
     }
 
-    /** Returns a new thread for one standing connection, which the caller starts. */
-    Thread reader(Runnable task) {
-        return readers.newThread(task);
-    }
-
     /** Returns the factory for the thread of a {@link StateListener}. */
     ThreadFactory listeners() {
         return listeners;
-    }
-
-    /** Returns an executor that starts a new thread for each task of the {@link Tunnel}, which limits their number. */
-    Executor tunnels() {
-        var factory = named("tunnel");
-        return task -> factory.newThread(task).start();
     }
 
     /** Ends the threads when they have no more work. Does not wait for them. */

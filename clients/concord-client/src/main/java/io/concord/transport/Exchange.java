@@ -31,11 +31,16 @@ interface Exchange extends Sender {
     CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post);
 
     /**
-     * Asks for the status of the cluster as this endpoint sees it, which is JSON.
+     * Asks for the status of the cluster as this endpoint sees it, which is JSON. Other answers show only whether it serves.
      *
      * @return completes like {@link #post}
      */
     CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos);
+
+    /** Returns false while DNS fails for the endpoint. */
+    default boolean canConnect(URI endpoint) {
+        return true;
+    }
 
     /** Closes the standing connection to the endpoint, if there is one. */
     default void disconnect(URI endpoint) {}

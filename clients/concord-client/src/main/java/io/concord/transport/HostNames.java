@@ -2,31 +2,27 @@ package io.concord.transport;
 
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up host names before the JDK's HTTP client does, and remembers their addresses for outages of DNS. The HTTP client would
- * hold a thread for each request while DNS is silent. Here only one thread waits for each name.
+ * Looks up the host that a new connection goes to: the configured proxy, otherwise the endpoint. The JDK's HTTP client would hold a
+ * thread for each request while DNS is silent. Here only one thread waits for each name. No address is stored, so a request reaches
+ * only an address that the JVM's resolver gives.
  */
 final class HostNames {
-    /** How long a request waits for DNS if there is an address to fall back on. */
+    /** Time after which a lookup counts as failed, although requests still wait for it. */
     static final Duration PATIENCE = Duration.ofMillis(250);
-
-    /** Interval in which all names are looked up, so that the addresses of idle endpoints are recent, too. */
-    static final Duration REFRESH = Duration.ofMinutes(1);
-
-    /** Age limit of an address. The address of a name that was deleted may be given to another machine. */
-    static final Duration AGE_MAX = Duration.ofMinutes(15);
 
     private static final System.Logger LOG = System.getLogger(HostNames.class.getName());
     private static final Pattern ADDRESS = Pattern.compile("\\[.*]|[0-9.]+");
@@ -36,132 +32,108 @@ final class HostNames {
         InetAddress resolve(String host) throws UnknownHostException;
     }
 
-    private final Map<String, Name> names;
+    /** @param inTime completes within {@link #PATIENCE}, with whether DNS has given an address by then */
+    private record Lookup(CompletableFuture<Void> found, CompletableFuture<Boolean> inTime) {}
+
+    private final Optional<InetSocketAddress> proxy;
     private final Resolver resolver;
     private final TransportEnvironment environment;
-    private final AtomicBoolean isUsed = new AtomicBoolean();
+    private final Map<String, Lookup> underWay = new ConcurrentHashMap<>();
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
-    HostNames(Collection<String> hosts, Resolver resolver, TransportEnvironment environment) {
-        this.names = hosts.stream()
-                .distinct()
-                .filter(host -> !ADDRESS.matcher(host).matches())
-                .collect(Collectors.toUnmodifiableMap(host -> host, Name::new));
+    HostNames(Optional<InetSocketAddress> proxy, Resolver resolver, TransportEnvironment environment) {
+        this.proxy = proxy;
         this.resolver = resolver;
         this.environment = environment;
     }
 
+    /** Returns the configured proxy or none. The JVM's default would send the cluster's traffic, and the token, to the web proxy. */
+    ProxySelector proxies() {
+        return ProxySelector.of(proxy.orElse(null));
+    }
+
     /**
-     * Returns a future of the caller's own, which completes when the JVM knows the address, or {@link #fallback} has one. Fails
-     * with an {@link UnresolvedAddressException}, like a request.
+     * Returns a future of the caller's own, which completes when the JVM knows the address. Fails with an {@link
+     * UnresolvedAddressException}, like a request.
      */
-    CompletableFuture<Void> lookUp(String host) {
-        var name = names.get(host);
-        if (name == null) {
-            return CompletableFuture.completedFuture(null);
-        }
-        var lookup = name.lookUp();
-        if (isUsed.compareAndSet(false, true)) {
-            refresh();
-        }
-        return name.fallback().isPresent() ? CompletableFuture.completedFuture(null) : lookup.copy();
+    CompletableFuture<Void> lookUp(URI endpoint) {
+        return lookup(firstHost(endpoint)).found().copy();
     }
 
-    /** Returns the last address of a host while DNS fails for it; empty while DNS works. */
-    Optional<InetAddress> fallback(String host) {
-        return Optional.ofNullable(names.get(host)).flatMap(Name::fallback);
+    /** Completes with whether DNS gives an address within {@link #PATIENCE}, so that a new connection can open. */
+    CompletableFuture<Boolean> resolves(URI endpoint) {
+        return lookup(firstHost(endpoint)).inTime().copy();
     }
 
-    private void refresh() {
-        names.values().forEach(Name::lookUp);
-        environment.timer().after(REFRESH.toNanos(), this::refresh);
+    /** Returns whether the last lookup has failed or is late. */
+    boolean isFailing(URI endpoint) {
+        return failing.contains(firstHost(endpoint));
     }
 
-    /** A host name and what DNS last said about it. */
-    private final class Name {
-        private final String host;
+    /** Returns whether DNS decides which machine gets the requests for this endpoint. */
+    boolean dependsOnDns(URI endpoint) {
+        return !isAddress(endpoint.getHost()) || !isAddress(firstHost(endpoint));
+    }
 
-        // Guarded by this.
-        private @Nullable CompletableFuture<Void> underWay;
-        private @Nullable InetAddress address;
-        private long foundNanos;
-        private boolean isFailing;
-
-        Name(String host) {
-            this.host = host;
+    private Lookup lookup(String host) {
+        if (isAddress(host)) {
+            return new Lookup(CompletableFuture.completedFuture(null), CompletableFuture.completedFuture(true));
         }
-
-        /** Returns the lookup that is under way, or starts one. */
-        CompletableFuture<Void> lookUp() {
-            var lookup = new CompletableFuture<Void>();
-            synchronized (this) {
-                if (underWay != null) {
-                    return underWay;
-                }
-                underWay = lookup;
-            }
-            environment.callbacks().execute(() -> resolve(lookup));
-            return lookup;
+        var lookup = new Lookup(new CompletableFuture<>(), new CompletableFuture<>());
+        var earlier = underWay.putIfAbsent(host, lookup);
+        if (earlier != null) {
+            return earlier;
         }
+        environment.callbacks().execute(() -> resolve(host, lookup));
+        return lookup;
+    }
 
-        synchronized Optional<InetAddress> fallback() {
-            var isRecent = environment.nanoTime().getAsLong() - foundNanos < AGE_MAX.toNanos();
-            return Optional.ofNullable(isFailing && isRecent ? address : null);
-        }
-
-        private void resolve(CompletableFuture<Void> lookup) {
-            var alarm = environment
-                    .timer()
-                    .after(PATIENCE.toNanos(), () -> environment.callbacks().execute(() -> late(lookup)));
-            InetAddress found = null;
-            try {
-                found = resolver.resolve(host);
-            } catch (UnknownHostException e) {
-                LOG.log(Level.DEBUG, "DNS has no address for " + host, e);
-            } finally {
-                alarm.run();
-                ended(found);
-                if (found != null || fallback().isPresent()) {
-                    lookup.complete(null);
-                } else {
-                    lookup.completeExceptionally(new UnresolvedAddressException());
-                }
-            }
-        }
-
-        /** Lets the requests go on without the lookup, if they can. */
-        private void late(CompletableFuture<Void> lookup) {
-            synchronized (this) {
-                if (underWay != lookup) {
-                    return;
-                }
-                failed();
-            }
-            if (fallback().isPresent()) {
-                lookup.complete(null);
-            }
-        }
-
-        private synchronized void ended(@Nullable InetAddress found) {
-            underWay = null;
-            if (found == null) {
-                failed();
+    private void resolve(String host, Lookup lookup) {
+        var alarm = environment
+                .timer()
+                .after(PATIENCE.toNanos(), () -> environment.callbacks().execute(() -> late(host, lookup)));
+        var isFound = false;
+        try {
+            resolver.resolve(host);
+            isFound = true;
+        } catch (UnknownHostException e) {
+            LOG.log(Level.DEBUG, "DNS has no address for " + host, e);
+        } finally {
+            alarm.run();
+            ended(host, isFound);
+            lookup.inTime().complete(isFound);
+            if (isFound) {
+                lookup.found().complete(null);
             } else {
-                address = found;
-                foundNanos = environment.nanoTime().getAsLong();
-                isFailing = false;
+                lookup.found().completeExceptionally(new UnresolvedAddressException());
             }
         }
+    }
 
-        private void failed() {
-            var wasFailing = isFailing;
-            isFailing = true;
-            if (!wasFailing) {
-                fallback()
-                        .ifPresent(last -> LOG.log(
-                                Level.INFO,
-                                "DNS is slow or fails for " + host + "; requests use its last address, "
-                                        + last.getHostAddress() + ", for up to " + AGE_MAX.toMinutes() + " minutes"));
+    private void late(String host, Lookup lookup) {
+        synchronized (this) {
+            if (!underWay.containsValue(lookup)) {
+                return;
             }
+            failing.add(host);
         }
+        lookup.inTime().complete(false);
+    }
+
+    private synchronized void ended(String host, boolean isFound) {
+        underWay.remove(host);
+        if (isFound) {
+            failing.remove(host);
+        } else {
+            failing.add(host);
+        }
+    }
+
+    private String firstHost(URI endpoint) {
+        return proxy.map(InetSocketAddress::getHostString).orElse(endpoint.getHost());
+    }
+
+    private static boolean isAddress(String host) {
+        return ADDRESS.matcher(host).matches();
     }
 }

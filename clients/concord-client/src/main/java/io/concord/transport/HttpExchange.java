@@ -43,19 +43,19 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     private final Timer timer;
     private final Executor aside;
-    private final Routing routing;
+    private final HostNames names;
     private final Map<Object, Runnable> underWay = new ConcurrentHashMap<>();
     private final Set<String> answering = ConcurrentHashMap.newKeySet();
     private final ClientEnd end;
     private volatile @Nullable HttpClient client;
 
-    HttpExchange(TransportSettings settings, Optional<SSLContext> tls, Routing routing, ClientThreads threads) {
+    HttpExchange(TransportSettings settings, Optional<SSLContext> tls, HostNames names, ClientThreads threads) {
         this.timer = threads.timer();
         this.aside = threads.callbacks();
-        this.routing = routing;
+        this.names = names;
         this.end = new ClientEnd(threads.callbacks());
         this.client = builder(settings.connectTimeout(), tls)
-                .proxy(routing)
+                .proxy(names.proxies())
                 .executor(end)
                 .build();
     }
@@ -129,7 +129,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
         return answer(send(request, timeoutNanos, BoundedBody.PROBLEM_BYTES_MAX), AnswerReader::readOther, endpoint);
     }
 
-    /** Returns the HTTP client, for requests that stay open, such as watches; null after {@link #close}. */
+    /** Returns the HTTP client, for requests that stay open, such as watches and WebSockets; null after {@link #close}. */
     @Nullable HttpClient client() {
         return client;
     }
@@ -158,7 +158,6 @@ final class HttpExchange implements Exchange, AutoCloseable {
         if (ended != null) {
             end.of(ended);
         }
-        routing.close();
     }
 
     private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request, long timeoutNanos, long answerBytesMax) {
@@ -181,7 +180,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     /** Completes when the address that a request goes to is known. */
     CompletableFuture<Void> lookUp(HttpRequest request) {
-        return routing.lookUp(request.uri());
+        return names.lookUp(request.uri());
     }
 
     /**

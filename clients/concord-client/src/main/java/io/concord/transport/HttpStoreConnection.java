@@ -52,15 +52,11 @@ public final class HttpStoreConnection implements StoreConnection {
         threads = new ClientThreads();
         environment = threads.environment(exceptions);
         uris = settings.address().endpoints();
-        var routing = new Routing(settings, InetAddress::getByName, environment, threads.tunnels());
-        http = new HttpExchange(settings.transport(), tls, routing, threads);
+        var names = new HostNames(settings.proxy(), InetAddress::getByName, environment);
+        http = new HttpExchange(settings.transport(), tls, names, threads);
         standing = settings.standingConnection()
                 ? Optional.of(new StandingExchange(
-                        http,
-                        new Handshake(routing, tls),
-                        threads,
-                        environment,
-                        settings.transport().connectTimeout()))
+                        http, names, environment, settings.transport().connectTimeout()))
                 : Optional.empty();
         Exchange direct = standing.isPresent() ? standing.get() : http;
         tokens = TokenSource.of(settings.token(), threads.callbacks(), System::nanoTime);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The one judgement of which members serve this client. An answer shows that a member serves. Without answers, the client probes
  * the members that it depends on. A member is <em>down</em> if it leaves probes unanswered for three ticks, or knows no leader for
- * that long. It is <em>avoided</em> if another member has answered meanwhile.
+ * that long. It is <em>avoided</em> if another member has answered meanwhile, and DNS allows new connections to that one.
  *
  * <p>Time is counted in ticks of a second, so a pause of this process is one tick and causes no verdict. Thread-safe.
  */
@@ -75,7 +75,7 @@ final class Liveness {
         }
 
         boolean canReplace(Member down) {
-            return !isDown() && !refusesToken && answerTick > ticks - down.missedTicks;
+            return !isDown() && !refusesToken && answerTick > ticks - down.missedTicks && exchange.canConnect(uri);
         }
 
         void answered(int quietTicks) {

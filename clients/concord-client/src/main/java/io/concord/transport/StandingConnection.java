@@ -6,27 +6,30 @@ import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.net.Socket;
 import java.net.http.HttpTimeoutException;
+import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A WebSocket that carries requests to one endpoint, several at once (docs/batch-format.md). It ends for good when it breaks.
- * One thread reads the answers and completes their futures.
+ * The futures of the answers complete on the HTTP client's threads, which must not block.
+ *
+ * <p>The WebSocket is the JDK's. An implementation on a plain socket had 0.85 to 1.12 times its throughput, 1.03 on average, which
+ * does not pay for 400 lines of protocol.
  */
-final class StandingConnection {
-    /** Seconds without a request after which the connection is closed. Most proxies would close it after a minute. */
+final class StandingConnection implements WebSocket.Listener {
+    /** Seconds without a request after which the connection is idle. Most proxies would close it after a minute. */
     private static final int IDLE_TICKS_MAX = 50;
 
     /** Size limit of a message. The server sends a longer answer in parts. */
@@ -37,23 +40,36 @@ final class StandingConnection {
 
     private static final System.Logger LOG = System.getLogger(StandingConnection.class.getName());
 
-    private final Socket socket;
-    private final Handshake.Opened opened;
-    private final FrameWriter writer;
-    private final ClientThreads threads;
-    private final Consumer<StandingConnection> whenEnded;
+    private final Owner owner;
+    private final TransportEnvironment environment;
+    private final boolean takesNewTokens;
     private final Map<Long, Request> underWay = new ConcurrentHashMap<>();
+    private final CompletableFuture<WebSocket> opened = new CompletableFuture<>();
+
+    /** The frames of a message that has not arrived completely. Only {@link #onBinary} uses it. */
+    private final ByteArrayOutputStream message = new ByteArrayOutputStream();
 
     /** Ticks since the last message from the server, while it holds requests. */
     private final AtomicInteger quietTicks = new AtomicInteger();
 
     private final AtomicInteger idleTicks = new AtomicInteger();
 
-    // Guarded by this.
-    private Optional<String> token;
+    // Changed under the lock of this.
+    private CompletableFuture<WebSocket> written = opened;
     private long requests;
-    private boolean leaving;
-    private boolean ended;
+    private volatile Optional<String> token;
+    private volatile boolean takesSingleRequests;
+    private volatile boolean leaving;
+    private volatile boolean ended;
+
+    /** The user of a connection. */
+    interface Owner {
+        /** Reports a long time without a request. The owner must call {@link #leave} or {@link #ping}. */
+        void idle(StandingConnection connection);
+
+        /** Reports, once, that the connection cannot be used any more. */
+        void ended(StandingConnection connection);
+    }
 
     /**
      * A request without an answer yet.
@@ -61,45 +77,27 @@ final class StandingConnection {
      * @param reader reads the answer, of which it gets the last part and the whole body
      */
     private record Request(
-            FrameWriter.Outgoing message,
             long bytesMax,
             boolean isHeld,
             BiFunction<ConnectionAnswer, byte[], Answer> reader,
+            AtomicBoolean maybeSent,
             ByteArrayOutputStream body,
             CompletableFuture<Optional<Answer>> answer) {}
 
     /**
-     * @param socket the plain socket below TLS, because closing that one never waits
-     * @param token with which the connection was opened
-     * @param whenEnded is called once, when the connection cannot be used any more
+     * @param token with which the connection is opened
+     * @param takesNewTokens if false, the connection sends no other token, and all requests count as sent with the first one
      */
-    StandingConnection(
-            Socket socket,
-            Handshake.Opened opened,
-            ClientThreads threads,
-            Optional<String> token,
-            Consumer<StandingConnection> whenEnded) {
-        this.socket = socket;
-        this.opened = opened;
-        this.writer = new FrameWriter(opened.out(), threads.callbacks(), this::broke);
-        this.threads = threads;
+    StandingConnection(Owner owner, TransportEnvironment environment, Optional<String> token, boolean takesNewTokens) {
+        this.owner = owner;
+        this.environment = environment;
         this.token = token;
-        this.whenEnded = whenEnded;
+        this.takesNewTokens = takesNewTokens;
     }
 
-    /** Reads answers until the connection ends. */
-    void read() {
-        var frames = new Frames(new DataInputStream(opened.in()), MESSAGE_BYTES_MAX);
-        try {
-            tick();
-            while (!socket.isClosed()) {
-                receive(frames.read());
-            }
-        } catch (IOException | RuntimeException e) {
-            broke(e);
-        } finally {
-            end("the thread that reads the connection has failed");
-        }
+    /** Returns whether a request would count as sent with this token. */
+    boolean takes(Optional<String> current) {
+        return takesNewTokens || current.equals(token);
     }
 
     /**
@@ -113,7 +111,7 @@ final class StandingConnection {
 
     /** Returns whether the server takes single requests, and not too many requests are under way. */
     boolean takesSingleRequests() {
-        return opened.takesSingleRequests() && underWay.size() < UNDER_WAY_MAX;
+        return takesSingleRequests && underWay.size() < UNDER_WAY_MAX;
     }
 
     /**
@@ -134,6 +132,8 @@ final class StandingConnection {
             long heldNanos,
             BiFunction<ConnectionAnswer, byte[], Answer> reader) {
         var answer = new CompletableFuture<Optional<Answer>>();
+        var request = new Request(
+                post.answerBytesMax(), heldNanos > 0, reader, new AtomicBoolean(), new ByteArrayOutputStream(), answer);
         long number;
         synchronized (this) {
             if (ended || leaving) {
@@ -142,37 +142,41 @@ final class StandingConnection {
             idleTicks.set(0);
             requests++;
             number = requests;
-            var request = new ConnectionRequest(
-                    number,
-                    post.timeoutMillis(),
-                    0,
-                    current.filter(next -> !token.equals(current)).orElse(""),
-                    ByteBuffer.wrap(post.body()));
-            token = current;
-            var message = writer.message(Frames.BINARY, request.encode());
-            underWay.put(
-                    number,
-                    new Request(
-                            message,
-                            post.answerBytesMax(),
-                            heldNanos > 0,
-                            reader,
-                            new ByteArrayOutputStream(),
-                            answer));
-            message.queue();
+            var newToken = "";
+            if (takesNewTokens && !current.equals(token)) {
+                token = current;
+                newToken = current.orElse("");
+            }
+            underWay.put(number, request);
+            var body = ByteBuffer.wrap(post.body());
+            write(request, new ConnectionRequest(number, post.timeoutMillis(), 0, newToken, body).encode());
         }
-        writer.flush();
-        var timeout = threads.timer()
-                .after(
-                        post.timeoutNanos() + heldNanos + HttpExchange.GRACE_NANOS,
-                        () -> threads.callbacks().execute(() -> giveUp(number, answer)));
+        var timeout = later(post.timeoutNanos() + heldNanos + HttpExchange.GRACE_NANOS, () -> giveUp(number, answer));
         answer.whenComplete((given, never) -> timeout.run());
         return answer;
     }
 
-    /** Returns whether the connection ends, or has ended, only because the client has no use for it. */
-    boolean isIdle() {
-        return idleTicks.get() >= IDLE_TICKS_MAX;
+    /** Adds the frames of a message to those that wait. The JDK writes one at a time, and never blocks. */
+    private void write(Request request, byte[] whole) {
+        for (int at = 0; at < whole.length; at += ConnectionRequest.FRAME_BYTES_MAX) {
+            int end = Math.min(whole.length, at + ConnectionRequest.FRAME_BYTES_MAX);
+            var frame = ByteBuffer.wrap(whole, at, end - at);
+            written = written.thenCompose(socket -> {
+                // In this order, a request that end() takes for unsent is never sent.
+                request.maybeSent().set(true);
+                return ended ? opened : socket.sendBinary(frame, end == whole.length);
+            });
+        }
+        written.whenComplete((socket, failure) -> {
+            if (failure != null) {
+                broke(failure);
+            }
+        });
+    }
+
+    /** Keeps the server and proxies from closing a silent connection. */
+    void ping() {
+        opened.thenAccept(socket -> socket.sendPing(ByteBuffer.allocate(0)));
     }
 
     /** Refuses further requests, and closes the connection when the others are answered. */
@@ -183,8 +187,12 @@ final class StandingConnection {
         endIfUnused();
     }
 
-    /** Closes the connection. The outcome of requests that may have been sent is unknown. */
+    /** Closes the connection at once. The outcome of requests that may have been sent is unknown. */
     void end(String reason) {
+        end(reason, WebSocket::abort);
+    }
+
+    private void end(String reason, Consumer<WebSocket> closing) {
         synchronized (this) {
             if (ended) {
                 return;
@@ -192,39 +200,73 @@ final class StandingConnection {
             ended = true;
         }
         LOG.log(Level.DEBUG, () -> "a standing connection has ended: " + reason);
-        writer.close();
-        Tunnel.close(socket);
-        whenEnded.accept(this);
+        opened.thenAccept(closing);
+        owner.ended(this);
         for (var request : underWay.values()) {
-            var maybeSent = request.message().maybeSent();
+            var maybeSent = request.maybeSent().get();
             request.answer().complete(maybeSent ? Optional.of(new Answer.NotServed(reason, true)) : Optional.empty());
         }
         underWay.clear();
     }
 
+    /** Gives the server a second for the closing handshake (RFC 6455 §7.1.2). */
+    private void sayGoodbye(WebSocket socket) {
+        socket.sendClose(WebSocket.NORMAL_CLOSURE, "");
+        later(Liveness.TICK_NANOS, socket::abort);
+    }
+
     /** After a close, the class loader may be closed, too, and could not load the classes for the message. */
     private void broke(Throwable failure) {
-        end(socket.isClosed() ? "the connection is closed" : Reasons.of(failure));
+        if (!ended) {
+            environment.callbacks().execute(() -> end(Reasons.of(failure)));
+        }
     }
 
-    private void receive(Frames.Message message) {
+    @Override
+    public void onOpen(WebSocket socket) {
+        takesSingleRequests = socket.getSubprotocol().equals(SingleRequest.SUBPROTOCOL);
+        socket.request(Long.MAX_VALUE);
+        opened.complete(socket);
+        tick();
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
         quietTicks.set(0);
-        if (message.opcode() == Frames.BINARY) {
-            receive(message.payload());
-        } else if (message.opcode() == Frames.CLOSE) {
-            end("the server has closed the connection" + closeReason(ByteBuffer.wrap(message.payload())));
-        } else if (message.opcode() == Frames.PING && writer.waiting() < UNDER_WAY_MAX) {
-            writer.message(Frames.PONG, message.payload()).send();
+        message.writeBytes(bytesOf(data));
+        if (message.size() > MESSAGE_BYTES_MAX) {
+            end("the endpoint has sent a message of more than " + MESSAGE_BYTES_MAX + " bytes");
+        } else if (last) {
+            var whole = message.toByteArray();
+            message.reset();
+            receive(whole);
         }
+        return null;
     }
 
-    private static String closeReason(ByteBuffer payload) {
-        if (payload.remaining() < Character.BYTES) {
-            return "";
-        }
-        int code = payload.getChar();
-        return " (" + code + " "
-                + Escaped.text(StandardCharsets.UTF_8.decode(payload).toString()) + ")";
+    @Override
+    public @Nullable CompletionStage<?> onPong(WebSocket socket, ByteBuffer data) {
+        quietTicks.set(0);
+        return null;
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+        end(
+                "the server has closed the connection (" + (code + " " + Escaped.text(reason)).strip() + ")",
+                this::sayGoodbye);
+        return null;
+    }
+
+    @Override
+    public void onError(WebSocket socket, Throwable failure) {
+        broke(failure);
+    }
+
+    private static byte[] bytesOf(ByteBuffer data) {
+        var bytes = new byte[data.remaining()];
+        data.get(bytes);
+        return bytes;
     }
 
     private void receive(byte[] whole) {
@@ -239,11 +281,8 @@ final class StandingConnection {
         if (request == null) {
             return;
         }
-        request.message().wasRead();
-        var bytes = new byte[part.body().remaining()];
-        part.body().get(bytes);
         var body = request.body();
-        body.writeBytes(bytes);
+        body.writeBytes(bytesOf(part.body()));
         long bytesMax = BoundedBody.limit(part.status(), request.bytesMax());
         if (body.size() > bytesMax) {
             end(BoundedBody.tooLong("more than " + bytesMax + " bytes", bytesMax));
@@ -266,28 +305,25 @@ final class StandingConnection {
     }
 
     private void endIfUnused() {
-        boolean unused;
-        synchronized (this) {
-            unused = leaving && underWay.isEmpty();
-        }
-        if (unused) {
-            end("the client has closed the connection");
+        if (leaving && underWay.isEmpty()) {
+            end("the client has closed the connection", this::sayGoodbye);
         }
     }
 
     /**
      * Sends pings while the server holds requests, and ends the connection if they get no answer: it may be dead although its
-     * member lives. Closes an idle connection, so that an idle client sends nothing.
+     * member lives.
      */
     private void tick() {
-        if (socket.isClosed()) {
+        if (ended) {
             return;
         }
-        threads.timer().after(Liveness.TICK_NANOS, () -> threads.callbacks().execute(this::tick));
+        later(Liveness.TICK_NANOS, this::tick);
         if (underWay.values().stream().noneMatch(Request::isHeld)) {
             quietTicks.set(0);
             if (underWay.isEmpty() && idleTicks.incrementAndGet() >= IDLE_TICKS_MAX) {
-                leave();
+                idleTicks.set(0);
+                owner.idle(this);
             }
             return;
         }
@@ -295,7 +331,11 @@ final class StandingConnection {
         if (quiet >= Liveness.QUIET_TICKS + Liveness.MISSED_TICKS) {
             end("it does not answer a ping");
         } else if (quiet == Liveness.QUIET_TICKS) {
-            writer.message(Frames.PING, new byte[0]).send();
+            ping();
         }
+    }
+
+    private Runnable later(long nanos, Runnable task) {
+        return environment.timer().after(nanos, () -> environment.callbacks().execute(task));
     }
 }

@@ -1,11 +1,13 @@
 package io.concord.transport;
 
-import java.io.IOException;
+import io.concord.core.protocol.Routes;
+import io.concord.core.protocol.batch.BatchCodec;
+import io.concord.core.protocol.batch.BatchRequest;
+import io.concord.core.protocol.batch.SingleRequest;
 import java.lang.System.Logger.Level;
-import java.net.Proxy;
-import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Sends batches and single requests over a standing connection to each endpoint that serves. The connection opens beside the
  * first requests, which go by HTTP, so no request waits for it. While there is none, because the server is older or a proxy does
  * not allow it, everything goes by HTTP.
+ *
+ * <p>The client gives up an open connection only while DNS answers, because otherwise no other one could open. Without TLS, a
+ * connection to a host name gets a token only in its handshake: later, DNS may give another address.
  */
 final class StandingExchange implements Exchange, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(StandingExchange.class.getName());
@@ -25,23 +30,16 @@ final class StandingExchange implements Exchange, AutoCloseable {
     private static final long REST_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
     private final HttpExchange http;
-    private final Handshake handshake;
-    private final ClientThreads threads;
+    private final HostNames names;
     private final TransportEnvironment environment;
     private final Duration connectTimeout;
     private final Backoff rests;
     private final Map<URI, Line> lines = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    StandingExchange(
-            HttpExchange http,
-            Handshake handshake,
-            ClientThreads threads,
-            TransportEnvironment environment,
-            Duration connectTimeout) {
+    StandingExchange(HttpExchange http, HostNames names, TransportEnvironment environment, Duration connectTimeout) {
         this.http = http;
-        this.handshake = handshake;
-        this.threads = threads;
+        this.names = names;
         this.environment = environment;
         this.connectTimeout = connectTimeout;
         this.rests = new Backoff(REST_NANOS_FIRST, REST_NANOS_MAX, environment.random());
@@ -49,10 +47,12 @@ final class StandingExchange implements Exchange, AutoCloseable {
 
     @Override
     public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
-        var line = lines.computeIfAbsent(endpoint, Line::new);
-        var connection = line.connection();
+        var line = line(endpoint);
+        var connection = line.connection;
         Supplier<CompletableFuture<Answer>> byHttp = () -> line.openAfter(http.post(endpoint, token, post), token);
-        return connection == null ? byHttp.get() : line.exchange(connection, connection.post(token, post), byHttp);
+        return connection == null
+                ? byHttp.get()
+                : line.exchange(connection, token, () -> connection.post(token, post), byHttp);
     }
 
     @Override
@@ -62,32 +62,42 @@ final class StandingExchange implements Exchange, AutoCloseable {
         if (single.isEmpty()) {
             return http.send(endpoint, token, request, timeoutNanos, heldNanos);
         }
-        var line = lines.computeIfAbsent(endpoint, Line::new);
-        var connection = line.connection();
+        var line = line(endpoint);
+        var connection = line.connection;
         Supplier<CompletableFuture<Answer>> byHttp =
                 () -> line.openAfter(http.send(endpoint, token, request, timeoutNanos, heldNanos), token);
         return connection == null || !connection.takesSingleRequests()
                 ? byHttp.get()
-                : line.exchange(connection, connection.send(token, single.get(), timeoutNanos, heldNanos), byHttp);
+                : line.exchange(
+                        connection, token, () -> connection.send(token, single.get(), timeoutNanos, heldNanos), byHttp);
     }
 
+    /** While DNS fails, an empty batch on the connection takes the place of the request. Its answer shows that the node lives. */
     @Override
     public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
-        return http.status(endpoint, token, timeoutNanos);
+        return (hasConnection(endpoint) ? names.resolves(endpoint) : CompletableFuture.completedFuture(true))
+                .thenCompose(resolves -> resolves
+                        ? http.status(endpoint, token, timeoutNanos)
+                        : post(endpoint, token, emptyBatch(timeoutNanos)));
+    }
+
+    private static Post emptyBatch(long timeoutNanos) {
+        return new Post(BatchCodec.encode(new BatchRequest(List.of())), timeoutNanos, AnswerLimit.bytesOf(List.of()));
     }
 
     @Override
     public boolean hasConnection(URI endpoint) {
-        var line = lines.get(endpoint);
-        return line != null && line.connection() != null;
+        return line(endpoint).connection != null;
+    }
+
+    @Override
+    public boolean canConnect(URI endpoint) {
+        return !names.isFailing(endpoint);
     }
 
     @Override
     public void disconnect(URI endpoint) {
-        var line = lines.get(endpoint);
-        if (line != null) {
-            line.close("the member is silent or has no majority");
-        }
+        line(endpoint).close("the member is silent or has no majority");
     }
 
     /** Closes all standing connections. */
@@ -97,13 +107,17 @@ final class StandingExchange implements Exchange, AutoCloseable {
         lines.values().forEach(line -> line.close("the connection is closed"));
     }
 
+    private Line line(URI endpoint) {
+        return lines.computeIfAbsent(endpoint, Line::new);
+    }
+
     /** The way to one endpoint: its standing connection, if there is one, and otherwise HTTP. */
-    private final class Line {
+    private final class Line implements StandingConnection.Owner {
         private final URI endpoint;
 
-        // Guarded by this.
-        private @Nullable StandingConnection connection;
-        private @Nullable Socket opening;
+        // Changed under the lock of this.
+        private volatile @Nullable StandingConnection connection;
+        private @Nullable StandingConnection opening;
         private int failures;
         private long restsUntilNanos = environment.nanoTime().getAsLong();
 
@@ -111,30 +125,37 @@ final class StandingExchange implements Exchange, AutoCloseable {
             this.endpoint = endpoint;
         }
 
-        synchronized @Nullable StandingConnection connection() {
-            return connection;
-        }
-
         /**
-         * Waits for the answer to a request on a connection. Stops using the connection if the node at its other end does not
-         * serve: behind a proxy, another one may lead to another node.
+         * Sends a request on a connection, unless its token needs a new one.
          *
-         * @param byHttp sends the request again if the node has not received it, or has refused the token
+         * @param byHttp sends the request instead, or again if the node has not received it or has refused the token
          */
         CompletableFuture<Answer> exchange(
+                StandingConnection used,
+                Optional<String> token,
+                Supplier<CompletableFuture<Optional<Answer>>> byConnection,
+                Supplier<CompletableFuture<Answer>> byHttp) {
+            if (used.takes(token)) {
+                return answer(used, byConnection.get(), byHttp);
+            }
+            return giveUp(used, false)
+                    .thenCompose(isGone -> isGone ? byHttp.get() : answer(used, byConnection.get(), byHttp));
+        }
+
+        /** Gives up the connection if its node does not serve: behind a proxy, another one may lead to another node. */
+        private CompletableFuture<Answer> answer(
                 StandingConnection used,
                 CompletableFuture<Optional<Answer>> sent,
                 Supplier<CompletableFuture<Answer>> byHttp) {
             return sent.thenCompose(answer -> {
                 if (answer.isPresent() && answer.get().isServing()) {
                     served();
-                } else {
-                    drop(used);
-                    used.leave();
+                    return CompletableFuture.completedFuture(answer.get());
                 }
-                return answer.filter(given -> !given.refusesToken())
-                        .map(CompletableFuture::completedFuture)
-                        .orElseGet(byHttp);
+                return giveUp(used, true)
+                        .thenCompose(isGone -> answer.filter(given -> !given.refusesToken())
+                                .map(CompletableFuture::completedFuture)
+                                .orElseGet(byHttp));
             });
         }
 
@@ -142,12 +163,43 @@ final class StandingExchange implements Exchange, AutoCloseable {
             failures = 0;
         }
 
-        /** Stops using a connection. The next one opens after a pause, which grows with each failure in a row. */
-        synchronized void drop(StandingConnection dropped) {
-            if (connection == dropped) {
+        /** Closes an idle connection, so that an idle client sends nothing. */
+        @Override
+        public void idle(StandingConnection idle) {
+            giveUp(idle, false).thenAccept(isGone -> {
+                if (!isGone) {
+                    idle.ping();
+                }
+            });
+        }
+
+        @Override
+        public void ended(StandingConnection ended) {
+            drop(ended, true);
+        }
+
+        /** Stops using a connection if DNS answers, and completes with whether it has. */
+        private CompletableFuture<Boolean> giveUp(StandingConnection used, boolean hasFailed) {
+            if (connection != used) {
+                return CompletableFuture.completedFuture(true);
+            }
+            return names.resolves(endpoint).thenApply(resolves -> {
+                if (resolves) {
+                    drop(used, hasFailed);
+                    used.leave();
+                }
+                return resolves;
+            });
+        }
+
+        /** After a failure, the next connection opens after a pause, which grows with each failure in a row. */
+        private synchronized void drop(StandingConnection dropped, boolean hasFailed) {
+            if (connection == dropped || opening == dropped) {
                 connection = null;
-                if (!dropped.isIdle()) {
-                    rest();
+                opening = null;
+                if (hasFailed) {
+                    failures++;
+                    restsUntilNanos = environment.nanoTime().getAsLong() + rests.nanos(failures);
                 }
             }
         }
@@ -156,70 +208,62 @@ final class StandingExchange implements Exchange, AutoCloseable {
         CompletableFuture<Answer> openAfter(CompletableFuture<Answer> byHttp, Optional<String> token) {
             return byHttp.thenApply(answer -> {
                 if (answer.isServing()) {
-                    openIfDue(token);
+                    next(token).ifPresent(next -> open(next, token));
                 }
                 return answer;
             });
         }
 
         void close(String reason) {
-            StandingConnection open;
+            StandingConnection present;
             synchronized (this) {
-                if (opening != null) {
-                    Tunnel.close(opening);
-                }
-                open = connection;
+                present = opening == null ? connection : opening;
             }
-            if (open != null) {
-                open.end(reason);
+            if (present != null) {
+                present.end(reason);
             }
         }
 
-        private synchronized void openIfDue(Optional<String> token) {
+        /** Returns the connection to open, if one is due. */
+        private synchronized Optional<StandingConnection> next(Optional<String> token) {
             if (closed
                     || connection != null
                     || opening != null
                     || environment.nanoTime().getAsLong() - restsUntilNanos < 0) {
+                return Optional.empty();
+            }
+            opening = new StandingConnection(this, environment, token, isSecure() || !names.dependsOnDns(endpoint));
+            return Optional.of(opening);
+        }
+
+        private void open(StandingConnection next, Optional<String> token) {
+            var client = http.client();
+            if (client == null) {
                 return;
             }
-            var socket = new Socket(Proxy.NO_PROXY);
-            try {
-                threads.reader(() -> open(socket, token).ifPresent(StandingConnection::read))
-                        .start();
-                opening = socket;
-            } catch (OutOfMemoryError noThread) {
-                notOpened(socket, noThread);
-            }
-        }
-
-        private Optional<StandingConnection> open(Socket socket, Optional<String> token) {
-            var timeout = threads.timer().after(connectTimeout.toNanos(), () -> Tunnel.close(socket));
-            try {
-                var next = new StandingConnection(
-                        socket, handshake.open(socket, endpoint, token), threads, token, this::drop);
-                synchronized (this) {
-                    opening = null;
-                    connection = next;
+            var builder =
+                    client.newWebSocketBuilder().connectTimeout(connectTimeout).subprotocols(SingleRequest.SUBPROTOCOL);
+            token.ifPresent(given -> builder.header("Authorization", "Bearer " + given));
+            var uri = URI.create((isSecure() ? "wss://" : "ws://") + endpoint.getRawAuthority() + Routes.CONNECTION);
+            builder.buildAsync(uri, next).whenComplete((socket, failure) -> {
+                if (failure == null) {
+                    opened(next);
+                } else if (!closed) {
+                    LOG.log(Level.DEBUG, () -> "requests to " + endpoint + " go by HTTP: " + Reasons.of(failure));
+                    drop(next, true);
                 }
-                return Optional.of(next);
-            } catch (IOException | RuntimeException e) {
-                notOpened(socket, e);
-                return Optional.empty();
-            } finally {
-                timeout.run();
+            });
+        }
+
+        private synchronized void opened(StandingConnection next) {
+            if (opening == next) {
+                opening = null;
+                connection = next;
             }
         }
 
-        private synchronized void notOpened(Socket socket, Throwable failure) {
-            LOG.log(Level.DEBUG, () -> "requests to " + endpoint + " go by HTTP: " + Reasons.of(failure));
-            Tunnel.close(socket);
-            opening = null;
-            rest();
-        }
-
-        private void rest() {
-            failures++;
-            restsUntilNanos = environment.nanoTime().getAsLong() + rests.nanos(failures);
+        private boolean isSecure() {
+            return endpoint.getScheme().equals("https");
         }
     }
 }

@@ -1,168 +1,178 @@
 package io.concord.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import io.concord.core.model.EntryName;
-import io.concord.core.model.Expiry;
-import io.concord.core.model.Key;
-import io.concord.core.model.Namespace;
-import io.concord.core.operation.DataOperation;
-import io.concord.core.protocol.Routes;
+import io.concord.core.protocol.batch.BatchCodec;
+import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.jcache.operation.Exceptions;
-import io.concord.settings.ClientSettings;
-import io.concord.settings.ClusterAddress;
-import io.concord.settings.TlsSettings;
+import io.concord.settings.TransportSettings;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.URI;
-import java.nio.file.Files;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * A connected client does not notice that DNS fails, or that it stops answering. Runs in a JVM that finds host names
- * in a file, which is then removed, and replaced by a pipe without a writer.
- */
-@Tag("long")
+/** A standing connection to a host name, with a DNS that the test controls. */
 class DnsOutageTest {
-    /** Longer than the pause between two requests for the status of an endpoint, which need DNS. */
-    private static final Duration OUTAGE = Duration.ofSeconds(6);
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Exchange.Post BATCH =
+            new Exchange.Post(BatchCodec.encode(new BatchRequest(List.of())), LIMIT.toNanos(), 1_000);
 
-    /** More than the client has threads. */
-    private static final int LISTS = 300;
+    private final ClientThreads threads = new ClientThreads();
+    private final ArrayDeque<AutoCloseable> open = new ArrayDeque<>(List.of(threads));
 
-    /** Fewer, because each list needs a TLS handshake. */
-    private static final int TLS_LISTS = 10;
+    /** Whether DNS has an address; not complete while DNS is silent. */
+    private volatile CompletableFuture<Boolean> dns = CompletableFuture.completedFuture(true);
 
-    private static final long TIMEOUT_SECONDS = 120;
+    /** Lets the seconds of a connection pass in milliseconds. */
+    private volatile boolean isHurried;
 
-    @ParameterizedTest
-    @CsvSource({"true, http", "false, https", "true, https"})
-    void operations_succeed_while_dns_does_not_answer(boolean standing, String scheme, @TempDir Path directory)
-            throws Exception {
-        var hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 one.test\n127.0.0.1 other.test\n");
-        var output = directory.resolve("output");
+    private final TransportEnvironment environment = new TransportEnvironment(
+            System::nanoTime, this::after, () -> 0.5, threads.workers(), threads.callbacks(), Exceptions::of);
 
-        var process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djdk.net.hosts.file=" + hosts,
-                        "-Dsun.net.inetaddr.ttl=0",
-                        "-Dsun.net.inetaddr.negative.ttl=0",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        DnsOutageTest.class.getName(),
-                        hosts.toString(),
-                        Boolean.toString(standing),
-                        scheme)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-
-        try {
-            assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS))
-                    .as(() -> "the client has stopped: " + read(output))
-                    .isTrue();
-            assertThat(process.exitValue()).as(() -> read(output)).isZero();
-        } finally {
-            process.destroyForcibly();
+    @AfterEach
+    void close() throws Exception {
+        dns.complete(false);
+        for (var each : open) {
+            each.close();
         }
     }
 
-    private static String read(Path output) {
-        try {
-            return Files.readString(output);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    @Test
+    void batches_and_probes_use_the_connection_while_dns_fails_or_is_silent() throws IOException {
+        var client = plain().connected();
+
+        for (var outage : List.of(CompletableFuture.completedFuture(false), new CompletableFuture<Boolean>())) {
+            dns = outage;
+
+            assertThat(client.isServedOnConnection("old")).isTrue();
+            assertThat(client.exchange.status(client.endpoint, Optional.of("old"), LIMIT.toNanos()))
+                    .succeedsWithin(LIMIT)
+                    .matches(Answer::isServing);
+            assertThat(client.exchange.canConnect(client.endpoint)).isFalse();
         }
     }
 
-    /** @param arguments the file with the host names, whether the client has a standing connection, and the scheme */
-    public static void main(String[] arguments) {
-        int status = 1;
-        try {
-            run(Path.of(arguments[0]), Boolean.parseBoolean(arguments[1]), arguments[2]);
-            status = 0;
-        } catch (Exception | AssertionError e) {
-            e.printStackTrace(System.out);
-        } finally {
-            // Some threads still wait for DNS.
-            Runtime.getRuntime().halt(status);
+    @Test
+    void an_idle_connection_stays_open_until_dns_is_back() throws IOException {
+        var client = plain().connected();
+
+        dns = CompletableFuture.completedFuture(false);
+        isHurried = true;
+        await().atMost(LIMIT).until(() -> client.server.pings() > 1);
+        assertThat(client.isServedOnConnection("old")).isTrue();
+
+        dns = CompletableFuture.completedFuture(true);
+        await().atMost(LIMIT).until(() -> client.server.goodbyes() == 1);
+    }
+
+    @Test
+    void a_connection_outlasts_an_election_while_dns_fails() throws IOException {
+        var client = plain().connected();
+        dns = CompletableFuture.completedFuture(false);
+
+        client.server.plan(SocketServer.Plan.REFUSE_SERVICE);
+
+        assertThat(client.post("old").join()).isInstanceOf(Answer.NotServed.class);
+        assertThat(client.isServedOnConnection("old")).isTrue();
+    }
+
+    @Test
+    void a_new_connection_waits_for_dns() throws IOException {
+        var client = plain().connected();
+        dns = new CompletableFuture<>();
+        client.server.hangUp();
+        await().atMost(LIMIT).until(() -> !client.exchange.hasConnection(client.endpoint));
+
+        var answer = client.post("old");
+        await().atMost(LIMIT).until(() -> !client.exchange.canConnect(client.endpoint));
+        assertThat(answer).isNotDone();
+
+        dns.complete(true);
+        assertThat(answer).succeedsWithin(LIMIT).matches(Answer::isServing);
+    }
+
+    @Test
+    void without_tls_a_new_token_is_sent_only_to_the_address_that_dns_gives_now() throws IOException {
+        var client = plain().connected();
+
+        dns = CompletableFuture.completedFuture(false);
+        assertThat(client.isServedOnConnection("newer")).isTrue();
+        assertThat(client.server.tokens()).containsExactly("old");
+
+        dns = CompletableFuture.completedFuture(true);
+        assertThat(client.isServedOnConnection("newer")).isFalse();
+        await().atMost(LIMIT).until(() -> client.isServedOnConnection("newer"));
+        assertThat(client.server.tokens()).containsExactly("old", "newer");
+        assertThat(client.server.handshakes()).isEqualTo(2);
+    }
+
+    @Test
+    void with_tls_a_new_token_needs_no_dns(@TempDir Path directory) throws Exception {
+        var tls = TestCertificates.make(directory, "dns:localhost").mutualContext();
+        var client = new Client(SocketServer.startTls(new FakeStore(), tls), Optional.of(tls)).connected();
+
+        dns = CompletableFuture.completedFuture(false);
+
+        assertThat(client.isServedOnConnection("newer")).isTrue();
+        assertThat(client.server.tokens()).containsExactly("old", "newer");
+    }
+
+    private Client plain() throws IOException {
+        return new Client(SocketServer.start(new FakeStore()), Optional.empty());
+    }
+
+    private Runnable after(long nanos, Runnable task) {
+        var isShort = isHurried && nanos == Liveness.TICK_NANOS;
+        return threads.timer().after(isShort ? TimeUnit.MILLISECONDS.toNanos(1) : nanos, task);
+    }
+
+    private InetAddress resolve(String host) throws UnknownHostException {
+        if (!dns.join()) {
+            throw new UnknownHostException(host);
         }
+        return InetAddress.getLoopbackAddress();
     }
 
-    private static void run(Path hosts, boolean standing, String scheme) throws Exception {
-        var certificates = TestCertificates.make(hosts.resolveSibling(""), "dns:one.test,dns:other.test");
-        var server = scheme.equals("https")
-                ? SocketServer.startTls(new FakeStore(), certificates.serverContext())
-                : SocketServer.start(new FakeStore());
-        int port = server.address().endpoints().get(0).getPort();
-        var address = new ClusterAddress(Stream.of("one.test", "other.test")
-                .map(host -> URI.create(scheme + "://" + host + ":" + port))
-                .toList());
-        var trust = new TlsSettings.Store(certificates.pem(), TlsSettings.PEM, Optional.empty());
-        var client = HttpStoreConnection.open(
-                settings(address, new TlsSettings(Optional.of(trust), Optional.empty()), standing), Exceptions::of);
-        do {
-            increment(client);
-        } while (standing && server.byConnection() == 0);
+    /** A client that knows its server as {@code localhost}. */
+    private final class Client {
+        final SocketServer server;
+        final URI endpoint;
+        final StandingExchange exchange;
 
-        int atOnce = scheme.equals("https") ? TLS_LISTS : LISTS;
-        Files.delete(hosts);
-        useDuringOutage(client, port, atOnce);
-        assertThat(new ProcessBuilder(List.of("mkfifo", hosts.toString()))
-                        .start()
-                        .waitFor())
-                .isZero();
-        useDuringOutage(client, port, atOnce);
-
-        int before = server.byConnection();
-        server.hangUp();
-        do {
-            increment(client);
-        } while (standing && server.byConnection() == before);
-    }
-
-    /** Sends operations, which take the standing connection if there is one, and lists, which always go by HTTP. */
-    private static void useDuringOutage(HttpStoreConnection client, int port, int atOnce) {
-        for (long end = System.nanoTime() + OUTAGE.toNanos(); System.nanoTime() - end < 0; ) {
-            var lists = Stream.generate(() -> client.send(Request.get("a list", Routes.KV)))
-                    .limit(atOnce)
-                    .toList();
-            increment(client);
-            assertThat(lists.stream().map(CompletableFuture::join))
-                    .allMatch(host -> host.matches("\"(one|other)\\.test:" + port + "\""));
+        Client(SocketServer server, Optional<SSLContext> tls) {
+            var names = new HostNames(Optional.empty(), DnsOutageTest.this::resolve, environment);
+            var http = new HttpExchange(TransportSettings.STANDARD, tls, names, threads);
+            this.server = server;
+            this.endpoint =
+                    URI.create(server.address().endpoints().get(0).toString().replace("127.0.0.1", "localhost"));
+            this.exchange = new StandingExchange(http, names, environment, LIMIT);
+            List.of(server, http, exchange).forEach(open::push);
         }
-    }
 
-    private static ClientSettings settings(ClusterAddress address, TlsSettings tls, boolean standing) {
-        var plain = ClientSettings.of(address);
-        return new ClientSettings(
-                plain.address(),
-                plain.token(),
-                tls,
-                plain.transport(),
-                plain.values(),
-                plain.near(),
-                plain.proxy(),
-                standing,
-                Map.of(),
-                Optional.empty());
-    }
+        Client connected() {
+            await().atMost(LIMIT).until(() -> isServedOnConnection("old"));
+            return this;
+        }
 
-    private static void increment(StoreConnection client) {
-        var counter = new EntryName(Namespace.DEFAULT, new Key("counter"));
-        client.write(new DataOperation.Increment(counter, 1, 0, Expiry.never()))
-                .toCompletableFuture()
-                .join();
+        CompletableFuture<Answer> post(String token) {
+            return exchange.post(endpoint, Optional.of(token), BATCH);
+        }
+
+        boolean isServedOnConnection(String token) {
+            int before = server.byConnection();
+            return post(token).join().isServing() && server.byConnection() > before;
+        }
     }
 }

@@ -4,122 +4,97 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.jcache.operation.Exceptions;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class HostNamesTest {
-    private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
+    private static final URI NAMED = URI.create("http://one.test");
+    private static final URI NUMERIC = URI.create("http://127.0.0.1");
 
     private final FakeTime time = new FakeTime();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final List<String> asked = new ArrayList<>();
     private BooleanSupplier dnsAnswers = () -> true;
-    private final HostNames names = new HostNames(
-            List.of("one.test", "other.test", "10.0.0.1"),
-            host -> {
-                asked.add(host);
-                if (!dnsAnswers.getAsBoolean()) {
-                    throw new UnknownHostException(host);
-                }
-                return ADDRESS;
-            },
-            new TransportEnvironment(time::nanoTime, time, () -> 0.5, Runnable::run, tasks::add, Exceptions::of));
+    private final HostNames names = names(Optional.empty());
 
     @Test
-    void the_first_request_looks_up_all_names_and_no_address() {
-        assertThat(asked).isEmpty();
+    void an_address_needs_no_lookup() {
+        assertThat(names.lookUp(NUMERIC)).isCompleted();
 
-        assertThat(lookUp("one.test")).isCompleted();
-
-        assertThat(asked).containsExactlyInAnyOrder("one.test", "other.test");
-        assertThat(names.fallback("one.test")).isEmpty();
+        assertThat(tasks).isEmpty();
+        assertThat(names.dependsOnDns(NUMERIC)).isFalse();
     }
 
     @Test
-    void a_name_that_never_had_an_address_fails() {
-        dnsAnswers = () -> false;
+    void with_a_proxy_only_its_name_is_looked_up() {
+        var proxied = names(Optional.of(InetSocketAddress.createUnresolved("proxy.test", 3128)));
 
-        assertThat(lookUp("one.test")).isCompletedExceptionally();
+        assertThat(done(proxied.lookUp(NAMED))).isCompleted();
+
+        assertThat(asked).containsExactly("proxy.test");
+        assertThat(proxied.dependsOnDns(NUMERIC)).isTrue();
     }
 
     @Test
-    void the_address_of_an_idle_endpoint_outlasts_an_outage_of_ten_minutes() {
-        assertThat(lookUp("one.test")).isCompleted();
-        passMinutes(60);
+    void a_name_fails_while_dns_fails_although_it_had_an_address() {
+        assertThat(done(names.lookUp(NAMED))).isCompleted();
 
         dnsAnswers = () -> false;
-        passMinutes(10);
-
-        assertThat(lookUp("other.test")).isCompleted();
-        assertThat(names.fallback("other.test")).contains(ADDRESS);
-    }
-
-    @Test
-    void an_old_address_is_not_used() {
-        assertThat(lookUp("one.test")).isCompleted();
-
-        dnsAnswers = () -> false;
-        passMinutes(HostNames.AGE_MAX.toMinutes());
-
-        assertThat(lookUp("one.test")).isCompletedExceptionally();
-        assertThat(names.fallback("one.test")).isEmpty();
-    }
-
-    @Test
-    void the_last_address_is_given_up_when_dns_is_back() {
-        assertThat(lookUp("one.test")).isCompleted();
-        dnsAnswers = () -> false;
-        passMinutes(1);
+        assertThat(done(names.lookUp(NAMED))).isCompletedExceptionally();
+        assertThat(names.isFailing(NAMED)).isTrue();
 
         dnsAnswers = () -> true;
-
-        assertThat(lookUp("one.test")).isCompleted();
-        assertThat(names.fallback("one.test")).isEmpty();
+        assertThat(done(names.resolves(NAMED))).isCompletedWithValue(true);
+        assertThat(names.isFailing(NAMED)).isFalse();
     }
 
     @Test
-    void requests_stop_waiting_for_a_silent_dns_and_start_no_second_lookup() {
-        assertThat(lookUp("one.test")).isCompleted();
-        asked.clear();
-        var first = names.lookUp("one.test");
+    void a_slow_dns_counts_as_failing_while_requests_wait_for_one_lookup() {
+        var requests = new ArrayList<>(List.of(names.lookUp(NAMED)));
+        var resolves = names.resolves(NAMED);
         dnsAnswers = () -> {
-            assertThat(first).isNotDone();
+            assertThat(resolves).isNotDone();
             time.pass(HostNames.PATIENCE);
-            runTasks();
-            assertThat(first).isCompleted();
-            assertThat(lookUp("one.test")).isCompleted();
-            assertThat(names.fallback("one.test")).contains(ADDRESS);
-            return false;
+            assertThat(done(resolves)).isCompletedWithValue(false);
+            assertThat(names.isFailing(NAMED)).isTrue();
+            requests.add(done(names.lookUp(NAMED)));
+            assertThat(requests).noneMatch(CompletableFuture::isDone);
+            return true;
         };
 
-        runTasks();
+        assertThat(done(requests.get(0))).isCompleted();
 
+        assertThat(requests.get(1)).isCompleted();
         assertThat(asked).containsExactly("one.test");
     }
 
-    private CompletableFuture<Void> lookUp(String host) {
-        var lookup = names.lookUp(host);
-        runTasks();
-        return lookup;
+    private HostNames names(Optional<InetSocketAddress> proxy) {
+        return new HostNames(
+                proxy,
+                host -> {
+                    asked.add(host);
+                    if (!dnsAnswers.getAsBoolean()) {
+                        throw new UnknownHostException(host);
+                    }
+                    return InetAddress.getLoopbackAddress();
+                },
+                new TransportEnvironment(time::nanoTime, time, () -> 0.5, Runnable::run, tasks::add, Exceptions::of));
     }
 
-    private void passMinutes(long minutes) {
-        for (int i = 0; i < minutes; i++) {
-            time.pass(Duration.ofMinutes(1));
-            runTasks();
-        }
-    }
-
-    private void runTasks() {
+    /** Runs the tasks that wait, and returns the future. */
+    private <T> CompletableFuture<T> done(CompletableFuture<T> future) {
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }
+        return future;
     }
 }

@@ -228,8 +228,8 @@ class HttpStoreConnectionTest {
         var threads = opened(new ClientThreads());
         var environment = new TransportEnvironment(
                 System::nanoTime, threads.timer(), () -> 0.5, threads.workers(), threads.callbacks(), Exceptions::of);
-        var routing = new Routing(settings(server), InetAddress::getByName, environment, threads.tunnels());
-        var exchange = opened(new HttpExchange(TransportSettings.STANDARD, Optional.empty(), routing, threads));
+        var names = new HostNames(Optional.empty(), InetAddress::getByName, environment);
+        var exchange = opened(new HttpExchange(TransportSettings.STANDARD, Optional.empty(), names, threads));
         var post = new Exchange.Post(new byte[1], TIMEOUT.toNanos(), 1_000);
 
         var answer = exchange.post(URI.create("http://127.0.0.1:" + server.port()), Optional.empty(), post);

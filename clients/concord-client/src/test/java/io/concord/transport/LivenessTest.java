@@ -76,6 +76,7 @@ class LivenessTest {
         final List<Sent> sent = new ArrayList<>();
         Duration delay = Duration.ofMillis(1);
         String expiredToken = "";
+        boolean hasDns = true;
 
         void allAnswer(Answer answer) {
             List.of(H1, H2, H3).forEach(endpoint -> answers.put(endpoint, answer));
@@ -98,6 +99,11 @@ class LivenessTest {
         public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
             probed.add(endpoint);
             return answer(endpoint, token, timeoutNanos);
+        }
+
+        @Override
+        public boolean canConnect(URI endpoint) {
+            return hasDns;
         }
 
         @Override
@@ -153,6 +159,20 @@ class LivenessTest {
         assertThat(members.disconnected).containsOnly(H1);
         resent.answer().complete(new Answer.Responded("{}"));
         assertThat(lock).isCompletedWithValue("{}");
+    }
+
+    @Test
+    void a_watch_stays_with_its_member_until_dns_allows_a_connection_to_another_one() {
+        members.hasDns = false;
+        members.answers.put(H3, SILENCE);
+
+        watch(H3);
+        pass(10);
+        assertThat(moves).isEmpty();
+
+        members.hasDns = true;
+        pass(1);
+        assertThat(moves).containsExactly("h3");
     }
 
     @Test

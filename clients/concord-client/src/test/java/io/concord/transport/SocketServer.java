@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node that serves a store by HTTP and over standing connections, on one port as a real one. It answers each request for a lock
- * with the way on which the request came, and each list with its {@code Host} header.
+ * with the way on which the request came. It also acts as a proxy that leads to itself.
  */
 final class SocketServer implements AutoCloseable {
     private static final int BINARY = 2;
@@ -78,6 +78,8 @@ final class SocketServer implements AutoCloseable {
     private final AtomicInteger handshakes = new AtomicInteger();
     private final AtomicInteger byHttp = new AtomicInteger();
     private final AtomicInteger byConnection = new AtomicInteger();
+    private final AtomicInteger pings = new AtomicInteger();
+    private final AtomicInteger goodbyes = new AtomicInteger();
     private final List<String> tokens = new CopyOnWriteArrayList<>();
     private volatile boolean upgrades = true;
     private volatile boolean takesSingleRequests = true;
@@ -143,6 +145,15 @@ final class SocketServer implements AutoCloseable {
         return handshakes.get();
     }
 
+    int pings() {
+        return pings.get();
+    }
+
+    /** Returns the number of Close frames from clients. */
+    int goodbyes() {
+        return goodbyes.get();
+    }
+
     int byHttp() {
         return byHttp.get();
     }
@@ -195,14 +206,9 @@ final class SocketServer implements AutoCloseable {
                     return;
                 }
                 var body = in.readNBytes(Integer.parseInt(head.getOrDefault("content-length", "0")));
-                // Like a real server, it also takes the form for proxies, and finds its own name in the header.
                 var line = head.getOrDefault("", "").replace(" http://" + head.get("host") + "/", " /");
-                if (line.startsWith("GET " + Routes.KV)) {
-                    respond(
-                            out,
-                            200,
-                            "application/json",
-                            ('"' + head.get("host") + '"').getBytes(StandardCharsets.US_ASCII));
+                if (line.startsWith("CONNECT ")) {
+                    respond(out, 200, "text/plain", new byte[0]);
                 } else if (line.startsWith("POST " + Routes.BATCH)) {
                     byHttp.incrementAndGet();
                     respond(out, 200, BatchCodec.MEDIA_TYPE, carryOut(body));
@@ -268,8 +274,12 @@ final class SocketServer implements AutoCloseable {
             int first = in.readUnsignedByte();
             var payload = payload(in);
             switch (first & 0xf) {
-                case PING -> write(out, PONG, payload);
+                case PING -> {
+                    pings.incrementAndGet();
+                    write(out, PONG, payload);
+                }
                 case CLOSE -> {
+                    goodbyes.incrementAndGet();
                     return;
                 }
                 default -> {

@@ -22,6 +22,7 @@ import io.concord.settings.TokenOrigin;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -239,6 +241,23 @@ class StandingExchangeTest {
         } finally {
             ProxySelector.setDefault(before);
         }
+    }
+
+    @Test
+    void a_connection_passes_the_configured_proxy() throws IOException {
+        var proxy = opened(SocketServer.start(store));
+        var properties = new Properties();
+        properties.setProperty(
+                "concord.client.proxy", proxy.address().endpoints().get(0).getAuthority());
+
+        connected(
+                proxy,
+                ClientSettings.read(
+                        URI.create("concord+http://localhost:1"),
+                        properties,
+                        getClass().getClassLoader()));
+
+        assertThat(proxy.handshakes()).isOne();
     }
 
     @Test

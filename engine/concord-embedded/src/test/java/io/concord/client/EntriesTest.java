@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import java.time.Duration;
@@ -124,13 +126,18 @@ class EntriesTest {
         assertThat(unreadable.as(Codec.BYTES).value()).asString().isEqualTo("no number");
     }
 
-    @Test
-    void a_list_has_all_pages_as_they_were_at_the_first_one() {
-        IntStream.range(0, 2_500).mapToObj(i -> entries.putAsync("users/%04d".formatted(i), "" + i)).toList().stream()
+    /** With the padding, the entries are too large for one scan. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2_000})
+    void a_list_has_all_pages_as_they_were_at_the_first_one(int padding) {
+        IntStream.range(0, 2_500)
+                .mapToObj(i -> entries.putAsync("users/%04d".formatted(i), i + " ".repeat(padding)))
+                .toList()
+                .stream()
                 .forEach(CompletableFuture::join);
 
         var listed = entries.list("users/").iterator();
-        assertThat(listed.next().value()).isEqualTo("0");
+        assertThat(listed.next().value()).isEqualTo("0" + " ".repeat(padding));
         entries.deleteAll("users/2");
 
         var rest = StreamSupport.stream(((Iterable<Entry<String>>) () -> listed).spliterator(), false)

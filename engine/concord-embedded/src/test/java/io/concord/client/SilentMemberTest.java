@@ -65,6 +65,16 @@ class SilentMemberTest {
     }
 
     @Test
+    void a_list_needs_no_http_request_of_its_own() throws IOException {
+        rival.entries().put("flags/a", "on");
+        try (var client = behind(1).connect()) {
+            assertThat(client.entries().list("flags/")).extracting(Entry::value).containsExactly("on");
+
+            assertThat(members.get(0).carries("GET /v1/kv")).isFalse();
+        }
+    }
+
+    @Test
     void a_watch_leaves_a_frozen_member_and_reports_each_change_once() throws IOException {
         try (var client = behind(3).connect()) {
             client.watch("flags/", change -> changes.add(change.key()));

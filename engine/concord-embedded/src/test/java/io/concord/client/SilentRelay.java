@@ -1,5 +1,6 @@
 package io.concord.client;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,9 +14,10 @@ import java.util.concurrent.Executors;
 
 /** A port in front of a store, which stands for one member. It can keep its connections open and pass nothing. */
 final class SilentRelay implements AutoCloseable {
-    private final ServerSocket listener = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+    private final ServerSocket listener;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger requests = new AtomicInteger();
     private volatile boolean isFrozen;
 
     private static final class Link {
@@ -31,6 +33,11 @@ final class SilentRelay implements AutoCloseable {
     }
 
     SilentRelay(String endpoint) throws IOException {
+        this(endpoint, InetAddress.getLoopbackAddress(), 0);
+    }
+
+    SilentRelay(String endpoint, InetAddress address, int port) throws IOException {
+        listener = new ServerSocket(port, 100, address);
         var store = URI.create(endpoint);
         threads.submit(() -> {
             while (true) {
@@ -43,7 +50,16 @@ final class SilentRelay implements AutoCloseable {
     }
 
     String endpoint() {
-        return "http://127.0.0.1:" + listener.getLocalPort();
+        return "http://127.0.0.1:" + port();
+    }
+
+    int port() {
+        return listener.getLocalPort();
+    }
+
+    /** Returns the number of HTTP requests so far, including handshakes. */
+    int requests() {
+        return requests.get();
     }
 
     /** Returns whether the last HTTP request of an open connection begins like this. */
@@ -86,6 +102,7 @@ final class SilentRelay implements AutoCloseable {
                 var text = new String(buffer, 0, count, StandardCharsets.ISO_8859_1);
                 if (text.startsWith("GET /") || text.startsWith("POST /")) {
                     link.request = text;
+                    requests.incrementAndGet();
                 }
                 if (!link.isDead) {
                     to.getOutputStream().write(buffer, 0, count);

@@ -15,6 +15,7 @@ import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Lifetime;
+import io.concord.core.model.Limits;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Value;
@@ -35,10 +36,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The entries of a namespace. Single operations go in batches, lists are requests of their own.
+ * The entries of a namespace. Operations go in batches; only the pages of a long list are requests of their own.
  *
- * <p>Lists are read as JSON, because only those pages share one revision. Values are decoded when they are used, so an unreadable
- * entry does not stop a list or a watch.
+ * <p>Values are decoded when they are used, so an unreadable entry does not stop a list or a watch.
  */
 public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec) implements Entries<V> {
     private static final int PAGE_ENTRIES = 1_000;
@@ -131,7 +131,23 @@ public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec)
 
     /** Reads all pages, and returns them as one. */
     CompletableFuture<Page<V>> whole(String prefix) {
-        return page(prefix, Optional.empty()).thenCompose(first -> withRest(prefix, first));
+        return first(prefix).thenCompose(first -> withRest(prefix, first));
+    }
+
+    /**
+     * Reads a list with one scan, which can use the standing connection. A list that does not fit starts again by HTTP, because only
+     * those pages have one revision.
+     */
+    private CompletableFuture<Page<V>> first(String prefix) {
+        var scan = new BatchOperation.Scan(
+                namespace, KeyRange.prefix(prefix), null, Limits.RANGE_ENTRIES_MAX, false, false);
+        return calls.read(scan).thenApply(DataOutcome.Listed.class::cast).thenCompose(listed -> {
+            if (listed.more()) {
+                return page(prefix, Optional.empty());
+            }
+            var entries = listed.entries().stream().map(this::read).toList();
+            return CompletableFuture.completedFuture(new Page<>(listed.revision(), entries, Optional.empty()));
+        });
     }
 
     private CompletableFuture<Page<V>> withRest(String prefix, Page<V> before) {
@@ -233,7 +249,7 @@ public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec)
 
         Listing(String prefix) {
             this.prefix = prefix;
-            this.page = Waiting.forRead(page(prefix, Optional.empty()));
+            this.page = Waiting.forRead(first(prefix));
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.concord.client.Entry;
 import io.concord.client.Instance;
 import io.concord.client.Registration;
 import io.concord.client.Services;
+import io.concord.client.Ttl;
 import io.concord.client.internal.call.Calls;
 import io.concord.client.internal.call.Json;
 import io.concord.client.internal.call.JsonWriter;
@@ -36,6 +37,7 @@ public final class FoundServices implements Services {
     private static final System.Logger LOG = System.getLogger(Services.class.getName());
     private static final String PREFIX = "services/";
     private static final Duration TTL = Duration.ofSeconds(15);
+    private static final Duration EXTENSION_PAUSE = Duration.ofSeconds(1);
 
     private final Calls calls;
     private final Entries<String> store;
@@ -149,6 +151,7 @@ public final class FoundServices implements Services {
     private final class Presence {
         private final Request request;
         private final Request removal;
+        private final String key;
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
         private boolean ended;
         private boolean wasRegistered;
@@ -159,6 +162,7 @@ public final class FoundServices implements Services {
                     + Escaped.text(instance.service()) + "'";
             var path = Routes.SERVICES + "/" + CoordinationName.encode(instance.service()) + "/"
                     + CoordinationName.encode(instance.id());
+            this.key = prefix(instance.service()) + CoordinationName.encode(instance.id());
             this.removal = Request.delete(subject, path);
             this.request = Request.put(subject, path)
                     .with(QueryParameters.TTL, TTL)
@@ -178,8 +182,20 @@ public final class FoundServices implements Services {
                     report(failure);
                     calls.later(TTL.dividedBy(3), this::renew);
                 });
+                if (wasRegistered) {
+                    extendUntil(last);
+                }
             }
             return last;
+        }
+
+        /** A renewal goes by HTTP and may wait for DNS. Meanwhile the standing connection keeps the entry from expiring. */
+        private void extendUntil(CompletableFuture<?> renewal) {
+            calls.later(EXTENSION_PAUSE, () -> {
+                if (!renewal.isDone()) {
+                    store.touchAsync(key, Ttl.of(TTL)).thenRun(() -> extendUntil(renewal));
+                }
+            });
         }
 
         /** Logs when renewals begin to fail, and when they succeed again. The caller gets the failure of the first registration. */
@@ -188,7 +204,7 @@ public final class FoundServices implements Services {
                 LOG.log(
                         Level.WARNING,
                         "the registration of " + request.subject()
-                                + " was not renewed, so other clients lose it within " + TTL.toSeconds() + " s: "
+                                + " was not renewed, so other clients may lose it within " + TTL.toSeconds() + " s: "
                                 + Waiting.causeOf(failure).getMessage());
             } else if (failure == null && wasRegistered && isFailing) {
                 LOG.log(Level.INFO, request.subject() + " is registered again");

@@ -22,7 +22,7 @@ public enum TransportFailure {
     UNKNOWN_NAME(false, "its host name cannot be resolved"),
     NOT_CONNECTED(false, "no connection: the machine is down, or a firewall drops the packets"),
     NOT_LISTENING(false, "no server listens at this address"),
-    NOT_TUNNELLED(false, "no connection: the proxy, or the last address of the host name, does not lead to a server"),
+    NOT_TUNNELLED(false, "no connection: the proxy does not lead to a server"),
     NOT_ANSWERED(true, "it accepts connections but does not answer"),
     NOT_ENCRYPTED(false, "it does not use TLS; try http:// instead of https://"),
     ENCRYPTED(false, "it requires TLS; use https:// instead of http://"),
