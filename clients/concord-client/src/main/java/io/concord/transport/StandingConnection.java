@@ -187,6 +187,10 @@ final class StandingConnection implements WebSocket.Listener {
         endIfUnused();
     }
 
+    boolean hasEnded() {
+        return ended;
+    }
+
     /** Closes the connection at once. The outcome of requests that may have been sent is unknown. */
     void end(String reason) {
         end(reason, WebSocket::abort);
@@ -302,6 +306,7 @@ final class StandingConnection implements WebSocket.Listener {
         underWay.remove(number);
         answer.complete(
                 Optional.of(new Answer.NotServed(Reasons.of(new HttpTimeoutException("no answer in time")), true)));
+        endIfUnused();
     }
 
     private void endIfUnused() {

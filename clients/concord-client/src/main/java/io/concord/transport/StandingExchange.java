@@ -1,5 +1,6 @@
 package io.concord.transport;
 
+import java.util.Set;
 import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchRequest;
@@ -35,6 +36,10 @@ final class StandingExchange implements Exchange, AutoCloseable {
     private final Duration connectTimeout;
     private final Backoff rests;
     private final Map<URI, Line> lines = new ConcurrentHashMap<>();
+
+    /** Connections that take no more requests, but still wait for answers. */
+    private final Set<StandingConnection> leaving = ConcurrentHashMap.newKeySet();
+
     private volatile boolean closed;
 
     StandingExchange(HttpExchange http, HostNames names, TransportEnvironment environment, Duration connectTimeout) {
@@ -105,6 +110,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
     public void close() {
         closed = true;
         lines.values().forEach(line -> line.close("the connection is closed"));
+        leaving.forEach(connection -> connection.end("the connection is closed"));
     }
 
     private Line line(URI endpoint) {
@@ -186,7 +192,9 @@ final class StandingExchange implements Exchange, AutoCloseable {
             return names.resolves(endpoint).thenApply(resolves -> {
                 if (resolves) {
                     drop(used, hasFailed);
+                    leaving.add(used);
                     used.leave();
+                    leaving.removeIf(StandingConnection::hasEnded);
                 }
                 return resolves;
             });
