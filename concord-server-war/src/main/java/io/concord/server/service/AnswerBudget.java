@@ -40,7 +40,12 @@ final class AnswerBudget {
     }
 
     static Outcome readAgain() {
-        return BatchOutcome.Failed.of(
+        return BatchOutcomes.failed(noRoom());
+    }
+
+    /** Returns the failure of an operation that was not carried out, because its outcome would not fit. */
+    static RequestFailure noRoom() {
+        return new RequestFailure(
                 ErrorCode.UNAVAILABLE,
                 "the answer to the batch has no room for this outcome; send the operation again in another batch");
     }

@@ -17,7 +17,7 @@ final class BatchOutcomes {
     /** Returns the outcome of a write for its client. */
     static Outcome of(Outcome outcome) {
         if (outcome instanceof DataOutcome.Executed executed) {
-            // The last step is that of a write with a fence, or has read the entry for get-and-touch.
+            // The last step has read the entry for get-and-touch.
             return executed.outcomes().get(executed.outcomes().size() - 1);
         }
         if (outcome instanceof Refusal.StepRefused refused) {

@@ -1,12 +1,8 @@
 package io.concord.server.service;
 
-import io.concord.core.access.Rules;
-import io.concord.core.command.Batched;
-import io.concord.core.command.Command;
 import io.concord.core.model.Limits;
-import io.concord.core.model.RequestId;
+import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Outcome;
-import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOperation;
@@ -14,14 +10,12 @@ import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.core.protocol.batch.BatchResponse;
 import io.concord.core.state.KeyspaceView;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out many independent operations on behalf of a caller. All writes are one entry of the log, in their order. After they
@@ -29,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * refusal or failure does not affect the other operations.
  */
 public final class BatchService {
+    /** How far a client's timestamp may be ahead of the cluster's time as this node knows it. */
+    private static final long AHEAD_MILLIS_MAX = 5_000;
+
     private final ReplicatedLog log;
     private final StoreService store;
     private final BatchLimits limits;
@@ -49,19 +46,31 @@ public final class BatchService {
      * @throws RequestFailure immediately, if the batch has too many operations
      */
     public CompletionStage<BatchResponse> execute(Caller caller, BatchRequest request, Deadline deadline) {
-        requireSize(request);
-        return execute(new BatchCall(caller, request, deadline, Optional.empty()));
+        return execute(caller, request, deadline, Optional.empty());
     }
 
     /**
-     * Like {@link #execute(Caller, BatchRequest, Deadline)}, but each write is carried out only if the caller holds a lock at that
-     * moment. The stage fails if the node cannot look for the lock.
+     * Like {@link #execute(Caller, BatchRequest, Deadline)}, but with a fence each write is carried out only if the caller holds
+     * that lock. The stage fails if the node cannot look for the lock.
      */
-    public CompletionStage<BatchResponse> execute(Caller caller, BatchRequest request, Deadline deadline, Fence fence) {
+    public CompletionStage<BatchResponse> execute(
+            Caller caller, BatchRequest request, Deadline deadline, Optional<Fence> fence) {
         requireSize(request);
-        return store.readSince(fence.token(), caller, fence.permissions(), deadline)
-                .thenCompose(view -> execute(
-                        new BatchCall(caller, request, deadline, Optional.of(new BatchCall.Lock(fence, view)))));
+        var operations = request.operations();
+        var submission = new Submission(store, log, caller, deadline, fence);
+        var returned = new AnswerBudget(Limits.ANSWER_BYTES_MAX);
+        var writes = new ArrayList<Submission.Write>();
+        for (var operation : operations) {
+            if (operation instanceof BatchOperation.Write write) {
+                writes.add(submission.add(write.requestId(), write.change().inLog(), () -> admit(write, returned)));
+            }
+        }
+        // An empty batch is submitted, too: clients send it to learn the cluster's time.
+        var onlyReads = writes.isEmpty() && !operations.isEmpty() && fence.isEmpty();
+        var fresh = onlyReads
+                ? fresh(operations, caller, deadline)
+                : submission.sendAsBatch().thenCompose(done -> fresh(operations, caller, deadline));
+        return fresh.thenApply(source -> response(operations, writes.iterator(), source, local(caller)));
     }
 
     private void requireSize(BatchRequest request) {
@@ -73,152 +82,93 @@ public final class BatchService {
         }
     }
 
-    private CompletionStage<BatchResponse> execute(BatchCall call) {
-        // Clients send an empty batch to learn the cluster's time.
-        var operations = call.request().operations();
-        var needsTime = operations.isEmpty() || operations.stream().anyMatch(BatchOperation.Write.class::isInstance);
-        return needsTime ? store.inTime(call.deadline(), () -> planned(call)) : planned(call);
-    }
-
-    /** Plans the batch by the rules that this node knows. If they refuse a write, the cluster's newest rules decide. */
-    private CompletionStage<BatchResponse> planned(BatchCall call) {
-        var local = log.localView().rules();
-        var plan = plan(call, local, id -> {});
-        if (!plan.hasForbidden()) {
-            return carriedOut(plan, call);
+    /** Returns the time of a write's first attempt. Refuses the write if the entry that it returns would not fit into the answer. */
+    private long admit(BatchOperation.Write write, AnswerBudget returned) {
+        long firstMillis = firstMillis(write);
+        long bytes = write.change() instanceof DataOperation.OnEntry one && one.returning()
+                ? log.localView().get(one.at()).map(AnswerBudget::sizeOf).orElse(0L)
+                : 0;
+        if (!returned.admits(bytes)) {
+            throw AnswerBudget.noRoom();
         }
-        return log.linearizableView(call.deadline())
-                .handle((view, failure) -> {
-                    if (failure != null) {
-                        return unconfirmed(call, local, failure);
-                    }
-                    return view.rules().revision() == local.revision() ? plan : plan(call, view.rules(), id -> {});
-                })
-                .thenCompose(newest -> carriedOut(newest, call));
+        return firstMillis;
     }
 
-    /** Plans a batch while the newest rules cannot be read. Writes that {@code rules} refuse get this failure, not a refusal. */
-    private BatchPlan unconfirmed(BatchCall call, Rules rules, Throwable failure) {
-        return plan(call, rules, id -> {
-            throw RequestFailure.causeOf(failure) instanceof RequestFailure known
-                    ? known
-                    : new CompletionException(failure);
-        });
-    }
-
-    private BatchPlan plan(BatchCall call, Rules rules, Consumer<RequestId> forbidden) {
-        var plan = new BatchPlan(store, log, call, rules, forbidden);
-        call.request().operations().forEach(plan::add);
-        return plan;
-    }
-
-    private CompletionStage<BatchResponse> carriedOut(BatchPlan plan, BatchCall call) {
-        return write(plan, call.deadline()).thenCompose(replies -> {
-            if (replies.stream().noneMatch(reply -> reply.outcome() instanceof Refusal.RulesChanged)) {
-                plan.recordForAudit();
-                return view(plan, call.caller(), call.deadline())
-                        .thenApply(view -> response(plan, call.caller(), view));
-            }
-            // All writes carried the same revision of the rules, so none was carried out.
-            return log.linearizableView(call.deadline())
-                    .handle(Fetched::new)
-                    .thenCompose(fetched -> fetched.view() == null
-                            ? unavailable(plan, call.caller(), fetched.failure())
-                            : carriedOut(planAgain(call, fetched.view()), call));
-        });
-    }
-
-    private BatchPlan planAgain(BatchCall call, KeyspaceView view) {
-        return plan(call, view.rules(), id -> RulesChange.requireNotCarriedOut(call.caller(), id, view));
-    }
-
-    private record Fetched(
-            @Nullable KeyspaceView view, @Nullable Throwable failure) {}
-
-    private CompletionStage<BatchResponse> unavailable(BatchPlan plan, Caller caller, @Nullable Throwable failure) {
-        plan.recordForAudit();
-        var outcome = BatchOutcomes.failed(Objects.requireNonNull(failure));
-        plan.failed(RulesChange.unclear(failure));
-        return CompletableFuture.completedFuture(
-                response(plan, caller, Optional.of(new Fresh(null, outcome, caller, store.access()))));
-    }
-
-    /** Sends the writes to the log and returns its replies; returns an empty list if there are no writes or the log failed. */
-    private CompletionStage<List<Reply>> write(BatchPlan plan, Deadline deadline) {
-        if (plan.writes().isEmpty()) {
-            return CompletableFuture.completedFuture(List.of());
+    /**
+     * Refuses a time far in the future: once the state has forgotten such a request, it would take new writes of all clients for
+     * forgotten ones, too.
+     */
+    private long firstMillis(BatchOperation.Write write) {
+        long stamp = store.stampMillis();
+        if (write.firstMillis() == BatchOperation.Write.FIRST_UNKNOWN) {
+            return stamp;
         }
-        return log.append(new Command.Batch(plan.writes()), deadline).handle((reply, failure) -> {
-            if (failure != null) {
-                plan.recordForAudit();
-                plan.failed(failure);
-                return List.of();
-            }
-            var replies = ((Batched) reply.outcome()).replies();
-            plan.settled(replies);
-            return replies;
-        });
+        if (write.firstMillis() > stamp + AHEAD_MILLIS_MAX) {
+            throw UnavailableException.notNow("the time of the write's first attempt is "
+                    + (write.firstMillis() - stamp) + " ms ahead of the cluster's time as this node knows it; use"
+                    + " the time in the last answer for a first attempt, or ask another node");
+        }
+        return write.firstMillis();
     }
 
-    /** Returns a view for the linearizable reads, or the reason why there is none; empty if the batch has no such read. */
-    private CompletionStage<Optional<Fresh>> view(BatchPlan plan, Caller caller, Deadline deadline) {
-        if (!plan.needsBarrier()) {
-            return CompletableFuture.completedFuture(Optional.empty());
+    /** Returns the source for the linearizable reads. A batch without such a read needs no barrier. */
+    private CompletionStage<Source> fresh(List<BatchOperation> operations, Caller caller, Deadline deadline) {
+        if (operations.stream().noneMatch(operation -> operation instanceof BatchOperation.Read read && !read.stale())) {
+            return CompletableFuture.completedFuture(local(caller));
         }
         return log.linearizableView(deadline)
-                .thenApply(caller::admittedTo)
-                .handle((view, failure) -> Optional.of(
-                        failure == null
-                                ? new Fresh(view, null, caller, store.access())
-                                : new Fresh(null, BatchOutcomes.failed(failure), caller, store.access())));
+                .thenApply(view -> source(caller, view, Undecided.NONE))
+                .exceptionally(BatchService::failing);
     }
 
-    private BatchResponse response(BatchPlan plan, Caller caller, Optional<Fresh> fresh) {
-        var local = local(caller);
-        var budget = new AnswerBudget(Limits.ANSWER_BYTES_MAX);
-        var replies = plan.replies(read -> {
-            var source = read.stale() ? local : fresh.orElseThrow();
-            return source.answer(read);
-        });
-        var fitted = new ArrayList<Reply>(replies.size());
-        for (int i = 0; i < replies.size(); i++) {
-            fitted.add(budget.fitted(replies.get(i), plan.operations().get(i) instanceof BatchOperation.Read));
-        }
-        return new BatchResponse(store.stampMillis(), fitted);
-    }
-
-    private Fresh local(Caller caller) {
+    private Source local(Caller caller) {
         try {
             var undecided = Undecided.in(log);
-            return new Fresh(caller.admittedTo(log.staleView()), null, undecided, caller, store.access());
+            return source(caller, log.staleView(), undecided);
         } catch (RequestFailure e) {
-            return new Fresh(null, BatchOutcomes.failed(e), caller, store.access());
+            return failing(e);
         }
     }
 
-    /** The source of answers to reads: a view, or the reason why there is none. */
-    private record Fresh(
-            @Nullable KeyspaceView view,
-            @Nullable Outcome failure,
-            Undecided undecided,
-            Caller caller,
-            AccessControl access) {
-        Fresh(@Nullable KeyspaceView view, @Nullable Outcome failure, Caller caller, AccessControl access) {
-            this(view, failure, Undecided.NONE, caller, access);
-        }
+    private Source source(Caller caller, KeyspaceView view, Undecided undecided) {
+        var rules = caller.admittedTo(view).rules();
+        return read -> {
+            var permissions = read.acceptRead(new ReadPermissions());
+            store.access().require(caller, rules, permissions);
+            undecided.requireFound(Undecided.hasEntries(view, permissions));
+            return read.acceptRead(new BatchReads(view));
+        };
+    }
 
-        Outcome answer(BatchOperation.Read read) {
-            if (view == null) {
-                return Objects.requireNonNull(failure);
-            }
+    private static Source failing(Throwable failure) {
+        var outcome = BatchOutcomes.failed(failure);
+        return read -> outcome;
+    }
+
+    private BatchResponse response(
+            List<BatchOperation> operations, Iterator<Submission.Write> writes, Source fresh, Source local) {
+        var budget = new AnswerBudget(Limits.ANSWER_BYTES_MAX);
+        var replies = new ArrayList<Reply>(operations.size());
+        for (var operation : operations) {
+            Reply reply;
             try {
-                var permissions = read.acceptRead(new ReadPermissions());
-                access.require(caller, view.rules(), permissions);
-                undecided.requireFound(Undecided.hasEntries(view, permissions));
-                return read.acceptRead(new BatchReads(view));
-            } catch (RequestFailure e) {
-                return BatchOutcomes.failed(e);
+                reply = operation instanceof BatchOperation.Read read
+                        ? Reply.first((read.stale() ? local : fresh).answer(read))
+                        : forClient(writes.next().reply());
+            } catch (RequestFailure | CompletionException e) {
+                reply = Reply.first(BatchOutcomes.failed(e));
             }
+            replies.add(budget.fitted(reply, operation instanceof BatchOperation.Read));
         }
+        return new BatchResponse(store.stampMillis(), replies);
+    }
+
+    private static Reply forClient(Reply reply) {
+        return new Reply(BatchOutcomes.of(reply.outcome()), reply.replayed());
+    }
+
+    /** Answers reads from a view, or with the reason why there is none. */
+    private interface Source {
+        Outcome answer(BatchOperation.Read read);
     }
 }

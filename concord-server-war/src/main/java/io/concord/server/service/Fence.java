@@ -13,7 +13,6 @@ import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
-import io.concord.core.operation.Reply;
 import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
@@ -21,7 +20,6 @@ import io.concord.core.state.KeyspaceView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
 /**
@@ -88,17 +86,8 @@ public record Fence(String prefix, long token) {
                         + " protects");
     }
 
-    /** Carries out an operation if the caller holds the lock at that moment. Completes like {@link StoreService#write}. */
-    CompletionStage<Reply> write(StoreService store, WriteContext context, Operation operation) {
-        requireFits(operation);
-        var unfenced = new WriteContext(context.caller(), context.requestId(), context.deadline());
-        return store.readSince(token, context.caller(), permissions(), context.deadline())
-                .thenCompose(view -> store.write(unfenced, guarded(context, operation, view), permissions(operation)))
-                .thenApply(reply ->
-                        new Reply(within(reply.outcome(), operation instanceof DataOperation.Step), reply.replayed()));
-    }
-
-    private static void requireFits(Operation operation) {
+    /** Refuses an operation that cannot have a fence. */
+    static void requireFits(Operation operation) {
         if (!(operation instanceof DataOperation.Step) && !(operation instanceof Transaction)) {
             throw RequestFailure.invalid("this request takes no " + Headers.FENCE
                     + ": it is not a change of entries that can be part of a transaction");
@@ -126,11 +115,6 @@ public record Fence(String prefix, long token) {
         return all;
     }
 
-    /** Returns whether a {@linkplain #guarded guarded} operation was not carried out because the lock is lost. */
-    static boolean hasRefused(Outcome outcome) {
-        return outcome instanceof Refusal.StepRefused refused && refused.step() == 0;
-    }
-
     /** Returns the failure for a lock that is not even in the history any more. */
     private RequestFailure lost(WriteContext context, KeyspaceView view) {
         return view.outcomeOf(context.caller().author(), context.requestId()).isPresent()
@@ -156,12 +140,13 @@ public record Fence(String prefix, long token) {
         return all;
     }
 
-    /** Returns the outcome that the operation would have had without the fence. */
-    private Outcome within(Outcome outcome, boolean single) {
-        if (hasRefused(outcome)) {
-            throw lost();
-        }
+    /** Returns the outcome that the operation would have had without the fence. Throws {@link #lost} if the lock was lost. */
+    Outcome within(Outcome outcome, Operation operation) {
+        boolean single = operation instanceof DataOperation.Step;
         if (outcome instanceof Refusal.StepRefused refused) {
+            if (refused.step() == 0) {
+                throw lost();
+            }
             return single
                     ? refused.cause()
                     : new Refusal.StepRefused(

@@ -13,7 +13,6 @@ import io.concord.core.model.RequestId;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
-import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
 import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.ErrorCode;
@@ -27,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Reads and writes the store on behalf of a caller. Checks permissions and limits, and observes deadlines. */
 public final class StoreService {
@@ -177,9 +175,12 @@ public final class StoreService {
      * or the operation exceeds a limit, and otherwise like {@link ReplicatedLog#append}.
      */
     public CompletionStage<Reply> write(WriteContext context, Operation operation) {
-        return context.fence().isPresent()
-                ? context.fence().get().write(this, context, operation)
-                : write(context, operation, OperationPermissions.of(operation));
+        if (context.fence().isPresent()) {
+            Fence.requireFits(operation);
+        }
+        var submission = new Submission(this, log, context.caller(), context.deadline(), context.fence());
+        var write = submission.add(context.requestId(), operation, this::stampMillis);
+        return submission.sendAlone().thenApply(done -> write.reply());
     }
 
     /**
@@ -191,60 +192,6 @@ public final class StoreService {
                 .thenCompose(reply -> reply.replayed()
                         ? write(context.repeated(), operation)
                         : CompletableFuture.completedFuture(reply));
-    }
-
-    /** Like {@link #write(WriteContext, Operation)}, without a fence, for a caller that needs exactly these permissions. */
-    CompletionStage<Reply> write(WriteContext context, Operation operation, Collection<Permission> permissions) {
-        return inTime(context.deadline(), () -> writeNow(context, operation, permissions));
-    }
-
-    /**
-     * Continues at once, or after this node has caught up: until then its timestamps are too old, and the state machine would
-     * refuse the write as late.
-     */
-    <T> CompletionStage<T> inTime(Deadline deadline, Supplier<CompletionStage<T>> next) {
-        return log.knowsClusterTime()
-                ? next.get()
-                : log.linearizableView(deadline).handle((view, failure) -> next).thenCompose(Supplier::get);
-    }
-
-    /** Decides by the rules that this node knows. If they refuse the write, the cluster's newest rules decide. */
-    private CompletionStage<Reply> writeNow(
-            WriteContext context, Operation operation, Collection<Permission> permissions) {
-        var local = log.localView();
-        return isPermittedHere(context.caller(), permissions, local)
-                ? submit(context, operation, permissions, local)
-                : read(context.caller(), permissions, context.deadline())
-                        .thenCompose(view -> submit(context, operation, permissions, view));
-    }
-
-    private CompletionStage<Reply> submit(
-            WriteContext context, Operation operation, Collection<Permission> permissions, KeyspaceView allowedBy) {
-        var command =
-                command(context, stampMillis(), operation, allowedBy.rules().revision());
-        return append(context, command, permissions).thenApply(reply -> {
-            context.caller().auditRecord().settled(context.requestId(), reply.outcome());
-            return reply;
-        });
-    }
-
-    /** Submits the command. If the rules change on its way, checks it against the new rules and submits it again. */
-    private CompletionStage<Reply> append(
-            WriteContext context, Command.Write command, Collection<Permission> permissions) {
-        return log.append(command, context.deadline()).thenCompose(reply -> {
-            if (!(reply.outcome() instanceof Refusal.RulesChanged)) {
-                return CompletableFuture.completedFuture(reply);
-            }
-            return log.linearizableView(context.deadline())
-                    .exceptionallyCompose(failure -> CompletableFuture.failedFuture(RulesChange.unclear(failure)))
-                    .thenCompose(view -> {
-                        if (!access.allows(context.caller(), view.rules(), permissions)) {
-                            RulesChange.requireNotCarriedOut(context.caller(), context.requestId(), view);
-                        }
-                        access.admit(context.caller(), view, permissions);
-                        return append(context, by(command, view.rules().revision()), permissions);
-                    });
-        });
     }
 
     /**
@@ -272,10 +219,6 @@ public final class StoreService {
                 originOf(context, firstMillis, operation, rulesRevision),
                 deadlineMillis(context.deadline()),
                 operation);
-    }
-
-    private static Command.Write by(Command.Write command, long rulesRevision) {
-        return new Command.Write(command.origin().by(rulesRevision), command.deadlineMillis(), command.operation());
     }
 
     /** Returns the outcome that a transaction would have now, without changing anything. */

@@ -334,7 +334,7 @@ class BatchServiceTest {
 
     private List<Outcome> fenced(Fence fence, BatchOperation... operations) {
         return batches
-                .execute(caller(Role.WRITER), request(operations), deadline(), fence)
+                .execute(caller(Role.WRITER), request(operations), deadline(), Optional.of(fence))
                 .toCompletableFuture()
                 .join()
                 .replies()

@@ -84,10 +84,9 @@ class StoreServiceTest {
 
     @Test
     void a_value_above_the_limit_is_refused_with_its_size_and_the_limit() {
-        assertThatCode(() -> entries.write(request(Role.WRITER), put(VALUE_BYTES_MAX)))
-                .doesNotThrowAnyException();
+        assertThat(entries.write(request(Role.WRITER), put(VALUE_BYTES_MAX))).isCompleted();
 
-        var failure = failure(() -> entries.write(request(Role.WRITER), put(VALUE_BYTES_MAX + 1)));
+        var failure = failure(entries.write(request(Role.WRITER), put(VALUE_BYTES_MAX + 1)));
 
         assertThat(failure.code()).isEqualTo(ErrorCode.TOO_LARGE);
         assertThat(failure).hasMessage("value of 'k' is 11 bytes; the limit is 10 (concord.limits.value-bytes-max)");
@@ -188,10 +187,10 @@ class StoreServiceTest {
                 List.of(),
                 List.of());
 
-        assertThat(failure(() -> entries.write(request(Role.WRITER), tooMany)))
+        assertThat(failure(entries.write(request(Role.WRITER), tooMany)))
                 .hasMessage("transaction has 4 operations, comparisons included; the limit is 3"
                         + " (concord.limits.transaction-operations-max)");
-        assertThat(failure(() -> entries.write(request(Role.WRITER), tooLarge)))
+        assertThat(failure(entries.write(request(Role.WRITER), tooLarge)))
                 .hasMessageContaining("the limit is 200 (concord.limits.transaction-bytes-max)");
         assertThat(log.appended()).isEmpty();
     }
@@ -200,14 +199,14 @@ class StoreServiceTest {
     void a_full_store_refuses_puts_and_accepts_deletes() {
         usedBytes = 1001;
 
-        var refused = failure(() -> entries.write(request(Role.WRITER), put(1)));
+        var refused = failure(entries.write(request(Role.WRITER), put(1)));
 
         assertThat(refused.code()).isEqualTo(ErrorCode.STORAGE_FULL);
         assertThat(refused).hasMessageContaining("1001").hasMessageContaining("concord.limits.heap-percent-max");
-        assertThatCode(() -> entries.write(request(Role.WRITER), DELETE)).doesNotThrowAnyException();
+        assertThat(entries.write(request(Role.WRITER), DELETE)).isCompleted();
         assertThatCode(() -> entries.readStale(caller(Role.WRITER), EVERYTHING)).doesNotThrowAnyException();
         usedBytes = 1000;
-        assertThatCode(() -> entries.write(request(Role.WRITER), put(1))).doesNotThrowAnyException();
+        assertThat(entries.write(request(Role.WRITER), put(1))).isCompleted();
     }
 
     @Test
@@ -248,7 +247,7 @@ class StoreServiceTest {
             assertThat(failure(entries.write(request(role), DELETE)).code()).isEqualTo(ErrorCode.FORBIDDEN);
             assertThat(log.appended()).isEmpty();
         } else {
-            assertThatCode(() -> entries.write(request(role), DELETE)).doesNotThrowAnyException();
+            assertThat(entries.write(request(role), DELETE)).isCompleted();
         }
     }
 

@@ -34,9 +34,7 @@ record BatchBody(BatchService batches) {
             Caller caller, Account account, byte[] bytes, Deadline deadline, Optional<Fence> fence) {
         var batch = decoded(bytes);
         account.chargeRequests(batch.operations().size() - 1L);
-        return fence.map(held -> batches.execute(caller, batch, deadline, held))
-                .orElseGet(() -> batches.execute(caller, batch, deadline))
-                .thenApply(BatchCodec::encode);
+        return batches.execute(caller, batch, deadline, fence).thenApply(BatchCodec::encode);
     }
 
     private static BatchRequest decoded(byte[] bytes) {
