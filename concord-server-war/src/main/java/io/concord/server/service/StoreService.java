@@ -142,9 +142,15 @@ public final class StoreService {
 
     /** Like {@link #require}, for permission to write or delete any key. */
     public void requireChanging(Caller caller, Deadline deadline) {
-        if (!access.allows(caller, log.localView().rules(), List.of(Permission.anything(Verb.DELETE)))) {
-            require(caller, List.of(Permission.anything(Verb.WRITE)), deadline);
-        }
+        await(changingAllowed(caller, deadline));
+    }
+
+    /** Like {@link #requireChanging}, but does not block: the stage fails if the caller has no such permission. */
+    public CompletionStage<KeyspaceView> changingAllowed(Caller caller, Deadline deadline) {
+        var local = log.localView();
+        return access.allows(caller, local.rules(), List.of(Permission.anything(Verb.DELETE)))
+                ? CompletableFuture.completedFuture(local)
+                : readSince(0, caller, List.of(Permission.anything(Verb.WRITE)), deadline);
     }
 
     /** Like {@link #require}, for any permission at all. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param query without {@code ?}; null if there is none
  */
-record RequestHead(
+public record RequestHead(
         String protocol,
         String uri,
         @Nullable String query,
@@ -58,7 +58,12 @@ record RequestHead(
     void check() {
         checkRecipient();
         checkEnd();
-        checkPath();
+        checkTarget(uri, query);
+    }
+
+    /** Like {@link #check}, for the path and the query alone. */
+    public static void checkTarget(String uri, @Nullable String query) {
+        checkPath(uri);
         if (query != null) {
             PercentDecoder.query(query);
         }
@@ -81,7 +86,7 @@ record RequestHead(
     }
 
     /** Checks the path. JAX-RS drops what follows a {@code ;}, which would turn one name into another. */
-    private void checkPath() {
+    private static void checkPath(String uri) {
         PercentDecoder.path(uri);
         if (AMBIGUOUS.matcher(uri).find()) {
             throw RequestFailure.invalid(ContainerProblems.PATH_RULE);

@@ -1,28 +1,27 @@
 package io.concord.server.http.batch;
 
-import io.concord.core.model.RequestId;
+import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.Admission;
+import io.concord.server.http.audit.CallReport;
 import io.concord.server.http.callers.Callers;
-import io.concord.server.http.entries.TransactionRequests;
-import io.concord.server.http.locks.QueueRequests;
 import io.concord.server.http.problems.FailureMapper;
+import io.concord.server.http.problems.Problem;
 import io.concord.server.http.requests.BoundedBody;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.BatchService;
 import io.concord.server.service.Deadline;
-import io.concord.server.service.Fence;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
-import io.concord.server.service.WriteContext;
 import io.concord.server.service.locks.LockService;
 import io.concord.server.service.rate.Account;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.core.Response;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -38,8 +37,7 @@ public class ConnectionCalls {
     private final Admission admission;
     private final StoreService store;
     private final BatchBody batches;
-    private final QueueRequests locks;
-    private final TransactionRequests transactions;
+    private final ResourceMethods resources;
     private final Requests requests;
 
     @Inject
@@ -56,8 +54,7 @@ public class ConnectionCalls {
         this.admission = admission;
         this.store = store;
         this.batches = new BatchBody(batches);
-        this.locks = new QueueRequests(store, locks, config);
-        this.transactions = new TransactionRequests(store);
+        this.resources = new ResourceMethods(store, locks, config);
         this.requests = new Requests(store, config);
     }
 
@@ -93,56 +90,67 @@ public class ConnectionCalls {
         }
 
         CompletionStage<ConnectionAnswer> answer(@Nullable RequestFailure refusal) {
-            return result(refusal).handle((body, failure) -> failure == null ? answered(body) : refused(failure));
+            return result(refusal).exceptionally(this::refused);
         }
 
-        private CompletionStage<byte[]> result(@Nullable RequestFailure refusal) {
+        private CompletionStage<ConnectionAnswer> result(@Nullable RequestFailure refusal) {
             try {
                 if (!request.token().isEmpty()) {
                     peer.setCaller(callers.of(request.token()));
                 }
                 var caller = callers.again(peer.caller(), report.auditRecord());
-                var body = request.body();
-                var admitted = admission.admit(caller, peer.line().address(), body.remaining());
+                var admitted = admission.admit(caller, peer.line().address(), request.body().remaining());
                 account = admitted.account();
-                report.setOperation(single.map(Call::operation).orElse(BatchBody.OPERATION));
+                var match = single.map(resources::find);
+                report.setOperation(match.map(found -> found.method().getName()).orElse(BatchBody.OPERATION));
                 if (refusal != null) {
                     throw refusal;
                 }
                 var deadline = requests.writeDeadline(request.timeoutMillis(), request.deadlineMillis());
-                var bytes = new byte[body.remaining()];
-                body.get(bytes);
-                return store.anythingAllowed(caller, deadline)
-                        .thenCompose(allowed -> single.isPresent()
-                                ? answer(single.get(), admitted, deadline)
-                                : batches.answer(caller, admitted.account(), bytes, deadline, Optional.empty()));
+                return match.isPresent() ? call(match.get(), admitted, deadline) : batch(admitted, deadline);
             } catch (RuntimeException e) {
                 return CompletableFuture.failedFuture(e);
             }
         }
 
-        private CompletionStage<byte[]> answer(SingleRequest asked, Admission.Admitted admitted, Deadline deadline) {
-            var fence =
-                    Optional.of(asked.fence()).filter(text -> !text.isEmpty()).map(Fence::of);
-            var write = new WriteContext(admitted.caller(), new RequestId(asked.requestId()), deadline, fence);
-            var answer = asked.isTransaction()
-                    ? transactions.answer(asked, write)
-                    : locks.answer(asked, write, admitted.identity());
-            return answer.thenApply(json -> json.getBytes(StandardCharsets.UTF_8));
+        private CompletionStage<ConnectionAnswer> batch(Admission.Admitted admitted, Deadline deadline) {
+            var bytes = new byte[request.body().remaining()];
+            request.body().get(bytes);
+            return store.anythingAllowed(admitted.caller(), deadline)
+                    .thenCompose(allowed -> batches.answer(admitted.caller(), admitted.account(), bytes, deadline, Optional.empty()))
+                    .thenApply(body -> {
+                        report.finished(HttpServletResponse.SC_OK, null);
+                        return answer(HttpServletResponse.SC_OK, 0, body);
+                    });
         }
 
-        private static String operation(SingleRequest asked) {
-            return asked.isTransaction() ? TransactionRequests.OPERATION : QueueRequests.operation(asked);
+        private CompletionStage<ConnectionAnswer> call(ResourceMethods.Match match, Admission.Admitted admitted, Deadline deadline) {
+            var asked = new FrameRequest(request, single.orElseThrow(), admitted.caller(), admitted.identity());
+            // The resource for transactions checks this, too, but would block until the cluster confirms a refusal.
+            var response = single.orElseThrow().isTransaction()
+                    ? store.anythingAllowed(admitted.caller(), deadline).thenCompose(allowed -> match.call(asked))
+                    : match.call(asked);
+            return response.thenApply(this::answered);
         }
 
-        private ConnectionAnswer answered(byte[] body) {
-            report.finished(HttpServletResponse.SC_OK, null);
-            return answer(HttpServletResponse.SC_OK, 0, body);
+        /** Converts the response of a resource, as {@link SingleRequest} describes it. */
+        private ConnectionAnswer answered(Response response) {
+            var entity = response.getEntity();
+            report.finished(response.getStatus(), entity, response.getHeaders());
+            if (entity instanceof Problem problem) {
+                return answer(problem);
+            }
+            var body = entity == null ? response.getHeaders().getFirst(Headers.DELETED) : entity;
+            return answer(HttpServletResponse.SC_OK, 0, body.toString().getBytes(StandardCharsets.UTF_8));
         }
 
         private ConnectionAnswer refused(Throwable failure) {
             var problem = FailureMapper.problem(FailureMapper.unwrapped(failure));
             report.finished(problem.code().status(), problem.code());
+            return answer(problem);
+        }
+
+        private ConnectionAnswer answer(Problem problem) {
             return answer(
                     problem.code().status(),
                     problem.hasRetryAfter() ? (int) problem.retryAfterSeconds() : 0,

@@ -3,7 +3,7 @@ package io.concord.server.http.batch;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.server.audit.AuditLog;
 import io.concord.server.http.admission.Admission;
-import io.concord.server.http.audit.RequestAuditRecord;
+import io.concord.server.http.audit.CallReport;
 import io.concord.server.http.audit.RequestLine;
 import io.concord.server.http.problems.ContainerProblems;
 import io.concord.server.http.problems.FailureMapper;
@@ -27,8 +27,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admission, audit, metrics and error handling for requests that a servlet answers. For resources, the filters and mappers of
- * JAX-RS do this.
+ * Admission, audit, metrics and error handling for requests that a servlet answers. For resources, {@code AdmissionFilter} and
+ * {@link FailureMapper} do this.
  */
 @Dependent
 public class ServletCalls {
@@ -63,7 +63,7 @@ public class ServletCalls {
 
     /** Begins the report of a request that arrives over a standing connection. */
     CallReport report(RequestLine line) {
-        return new CallReport(line, new RequestAuditRecord(audit, line), meter, store);
+        return new CallReport(line, audit, meter, store);
     }
 
     /** One request, from its arrival to its response. Several threads use it, but only one at a time. */

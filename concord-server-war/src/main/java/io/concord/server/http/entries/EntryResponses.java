@@ -143,13 +143,9 @@ public final class EntryResponses {
         });
     }
 
-    public static ResponseBuilder json(JsonStructure body) {
-        return json(body.toString());
-    }
-
     /** Returns a response in JSON that must not be cached. */
-    public static ResponseBuilder json(String body) {
-        return Response.ok(body, "application/json").header(HttpHeaders.CACHE_CONTROL, "no-store");
+    public static ResponseBuilder json(JsonStructure body) {
+        return Response.ok(body.toString(), "application/json").header(HttpHeaders.CACHE_CONTROL, "no-store");
     }
 
     /** Like {@link #json(JsonStructure)}, with the revision of the store to which the body refers. */

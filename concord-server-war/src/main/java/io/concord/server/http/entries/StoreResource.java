@@ -45,6 +45,11 @@ public abstract class StoreResource {
         this.responses = new EntryResponses(store);
     }
 
+    /** Gives this resource its request, if JAX-RS has not created it. */
+    public final void serve(HttpServletRequest given) {
+        request = given;
+    }
+
     protected final Caller caller() {
         return RequestContext.caller(request);
     }

@@ -30,10 +30,7 @@ public class TransactionResource extends StoreResource {
     private static final int BODY_OVERHEAD = 3;
 
     /** Subject of messages about a refused transaction. */
-    static final String ABOUT = "the entry";
-
-    /** Why a fence is refused. */
-    static final String CHANGES_NOTHING = "the transaction changes nothing";
+    private static final String ABOUT = "the entry";
 
     private final OutcomeJson json;
 
@@ -54,11 +51,11 @@ public class TransactionResource extends StoreResource {
         var transaction = TransactionJson.read(
                 JsonBody.read(request, body, BODY_OVERHEAD * store.limits().transactionBytesMax()));
         if (dryRun || transaction.isReadOnly()) {
-            Requests.refuseFence(request, CHANGES_NOTHING);
+            Requests.refuseFence(request, "the transaction changes nothing");
             return store.evaluate(caller, transaction, requests.deadline(query))
                     .thenApply(outcome -> evaluated(transaction, outcome));
         }
-        return carryOut(requests.write(request, query), transaction, ABOUT, outcome -> answer(transaction, outcome));
+        return carryOut(requests.context(request, query), transaction, ABOUT, outcome -> answer(transaction, outcome));
     }
 
     private Response evaluated(Transaction transaction, Outcome outcome) {

@@ -30,8 +30,7 @@ public final class JsonBody {
         return Optional.of(parse(bytes));
     }
 
-    /** Returns the object in these bytes. */
-    public static JsonObject parse(byte[] bytes) {
+    private static JsonObject parse(byte[] bytes) {
         var text = text(bytes);
         var value = JsonText.parseUniquely(text).orElseThrow(() -> RequestFailure.invalid(problem(text)));
         return JsonMembers.object(value, "the body");

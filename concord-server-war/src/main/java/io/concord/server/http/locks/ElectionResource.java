@@ -27,6 +27,8 @@ public class ElectionResource extends QueueResource {
 
     @Override
     Value value(LockName name, Query query, InputStream body) {
+        // Before the body is read, so that a client without permission uploads nothing.
+        store.requireChanging(caller(), requests.deadline(query));
         var at = new EntryName(Namespace.DEFAULT, new Key(name.prefix() + name.name()));
         return new ValueReader(store).read(request, body, at);
     }

@@ -138,13 +138,17 @@ public final class Requests {
      * uploads nothing.
      */
     public WriteContext write(HttpServletRequest request, Query query) {
-        var caller = RequestContext.caller(request);
+        store.requireChanging(RequestContext.caller(request), writeDeadline(request, query));
+        return context(request, query);
+    }
+
+    /** Like {@link #write}, but leaves all checks of permissions to the write itself. Does not block. */
+    public WriteContext context(HttpServletRequest request, Query query) {
         var deadline = writeDeadline(request, query);
-        store.requireChanging(caller, deadline);
         var requestId = new RequestId(single(request, Headers.IDEMPOTENCY_KEY)
                 .orElseGet(() -> UUID.randomUUID().toString()));
         RequestContext.setRequestId(request, requestId.text());
-        return new WriteContext(caller, requestId, deadline, fence(request));
+        return new WriteContext(RequestContext.caller(request), requestId, deadline, fence(request));
     }
 
     /** Returns the lock that the caller must still hold when a write is carried out; empty if the request names none. */
@@ -154,12 +158,7 @@ public final class Requests {
 
     /** Refuses a fence where it cannot be checked. If it were ignored, a caller that lost its lock would go on. */
     public static void refuseFence(HttpServletRequest request, String advice) {
-        refuseFence(request.getHeader(Headers.FENCE) != null, advice);
-    }
-
-    /** Like {@link #refuseFence(HttpServletRequest, String)}, for a request that came over a standing connection. */
-    public static void refuseFence(boolean isGiven, String advice) {
-        if (isGiven) {
+        if (request.getHeader(Headers.FENCE) != null) {
             throw RequestFailure.invalid("this request takes no " + Headers.FENCE + ": " + advice);
         }
     }

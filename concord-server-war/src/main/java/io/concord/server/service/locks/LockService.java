@@ -118,8 +118,10 @@ public final class LockService {
         return Reply.first(new DataOutcome.Deleted(revision, false, Optional.empty()));
     }
 
+    /** Returns a view with the token's revision. Refuses a caller that may only read, even if there is nothing to change. */
     private CompletionStage<KeyspaceView> read(WriteContext context, Fence fence) {
-        return store.readSince(fence.token(), context.caller(), fence.permissions(), context.deadline());
+        return store.changingAllowed(context.caller(), context.deadline())
+                .thenCompose(allowed -> store.readSince(fence.token(), context.caller(), fence.permissions(), context.deadline()));
     }
 
     /** One attempt of a request for a lock. */

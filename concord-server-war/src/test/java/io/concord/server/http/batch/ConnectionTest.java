@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
+import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchRequest;
@@ -24,7 +25,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -74,87 +74,58 @@ class ConnectionTest {
         assertThat(client.parts()).extracting(ConnectionAnswer::status).containsExactly(200, 200);
     }
 
+    /** {@code DoorsIT} has the requests that succeed, because their responses need an implementation of JAX-RS. */
     @Test
-    void a_lock_is_acquired_waited_for_and_released_as_by_http() {
-        var holder = connect(Caller.ANONYMOUS);
-        var other = connect(Caller.ANONYMOUS);
-
-        holder.send(lock("POST", "ttl=30s", "first"));
-        long token = Long.parseLong(text(holder.parts().get(0)).replaceAll("\\D+(\\d+).*", "$1"));
-        other.send(lock("POST", "", "refused"));
-        other.send(lock("POST", "wait=10s", "waits"));
-        assertThat(other.parts()).hasSize(1);
-        holder.send(lock("DELETE", "token=" + token, "release"));
-        holder.send(lock("DELETE", "token=" + token, "late"));
-
-        assertThat(holder.parts())
-                .extracting(ConnectionTest::text)
-                .containsExactly(
-                        "{\"token\":" + token + ",\"fence\":\"nightly;" + token + "\",\"ttl\":\"PT30S\"}", "1", "0");
-        assertThat(other.parts()).extracting(ConnectionAnswer::status).containsExactly(409, 200);
-        assertThat(text(other.parts().get(0))).contains("\"lock-held\"", "\"holder\":{\"token\":" + token);
-        assertThat(text(other.parts().get(1))).contains("\"fence\":\"nightly;");
-        assertThat(node.finished())
-                .containsExactly(
-                        "POST /v1/locks/nightly acquire ok",
-                        "POST /v1/locks/nightly acquire lock-held",
-                        "POST /v1/locks/nightly acquire ok",
-                        "DELETE /v1/locks/nightly release ok",
-                        "DELETE /v1/locks/nightly release ok");
-    }
-
-    @Test
-    void a_wrong_request_for_a_lock_gets_a_problem_document_and_the_connection_stays() {
+    void a_wrong_single_request_is_counted_under_the_name_of_its_method_and_the_connection_stays() {
         var client = connect(Caller.ANONYMOUS);
 
-        client.send(lock("GET", "", "a"));
-        client.send(lock("POST", "unknown=1", "b"));
-        client.send(lock("POST", "lease=7", "c"));
-        client.send(lock("POST", "", ""));
-        client.send(request(1, new SingleRequest("POST", "/v1/elections/shop", "", "d").encode()));
-        client.send(request(1, new SingleRequest("POST", "/v1/semaphores/a/b", "", "e").encode()));
+        client.send(single("GET", "/v1/locks/nightly", "", "a"));
+        client.send(single("POST", "/v1/locks/nightly", "unknown=1", "b"));
+        client.send(single("POST", "/v1/locks/nightly", "", ""));
+        client.send(single("POST", "/v1/locks/nightly", "token=7", "c"));
+        client.send(single("DELETE", "/v1/semaphores/exports", "", "d"));
+        client.send(single("POST", "/v1/elections/shop", "", "e"));
+        client.send(single("POST", "/v1/txn", "", "f"));
 
-        assertThat(client.parts()).extracting(ConnectionAnswer::status).containsExactly(405, 400, 404, 400, 404, 400);
+        assertThat(client.parts())
+                .extracting(ConnectionAnswer::status)
+                .containsExactly(405, 400, 400, 412, 400, 404, 400);
+        assertThat(node.finished())
+                .containsExactly(
+                        "GET /v1/locks/nightly none method-not-allowed",
+                        "POST /v1/locks/nightly acquire invalid-request",
+                        "POST /v1/locks/nightly acquire invalid-request",
+                        "POST /v1/locks/nightly acquire lock-lost",
+                        "DELETE /v1/semaphores/exports release invalid-request",
+                        "POST /v1/elections/shop none not-found",
+                        "POST /v1/txn execute invalid-request");
         assertThat(client.closeCode()).isZero();
     }
 
     @Test
-    void a_transaction_is_carried_out_as_by_http_if_its_lock_is_held() {
+    void a_single_request_has_the_timeout_and_the_deadline_of_its_message() {
+        var single = new SingleRequest("POST", "/v1/locks/nightly", "ttl=5s", "a");
+        var message = new ConnectionRequest(1, 250, 1_000, "", ByteBuffer.wrap(single.encode()));
+
+        var request = new FrameRequest(message, single, Caller.ANONYMOUS, "127.0.0.1");
+
+        assertThat(request.getQueryString()).isEqualTo("timeout=250ms&ttl=5s");
+        assertThat(request.getHeader(Headers.DEADLINE)).isEqualTo("1970-01-01T00:00:01Z");
+    }
+
+    @Test
+    void the_limit_for_a_batch_does_not_apply_to_a_transaction() {
         var client = connect(Caller.ANONYMOUS);
-        client.send(lock("POST", "ttl=30s", "lock"));
-        var fence = text(client.parts().get(0)).replaceAll(".*\"fence\":\"([^\"]+).*", "$1");
-        // The limit for a batch does not apply.
-        var put = " ".repeat(EndpointNode.BYTES_MAX) + "{\"then\":[{\"op\":\"put\",\"key\":\"a\",\"value\":\"xxx\"}]}";
-
-        client.send(transaction("POST", fence, put));
-        client.send(transaction("POST", "", "{\"then\":[{\"op\":\"get\",\"key\":\"a\"}]}"));
-        client.send(transaction("POST", fence, "{\"then\":[{\"op\":\"get\",\"key\":\"a\"}]}"));
-        client.send(lock("DELETE", "token=" + fence.replaceAll("\\D", ""), "release"));
-        client.send(transaction("POST", fence, put));
-        client.send(transaction("POST", "", "{\"then\":[{\"op\":\"increment\",\"key\":\"a\"}]}"));
-        client.send(transaction("POST", "", "{"));
-        client.send(transaction("DELETE", "", put));
-
-        assertThat(client.parts())
-                .extracting(ConnectionAnswer::status)
-                .containsExactly(200, 200, 200, 400, 200, 412, 409, 400, 405);
-        assertThat(text(client.parts().get(1))).contains("\"succeeded\":true", "\"type\":\"written\"");
-        assertThat(text(client.parts().get(2))).contains("xxx");
-        assertThat(node.finished())
-                .contains(
-                        "POST /v1/txn execute ok",
-                        "POST /v1/txn execute lock-lost",
-                        "POST /v1/txn execute not-a-number");
-    }
-
-    private static ConnectionRequest transaction(String method, String fence, String json) {
+        var json = " ".repeat(EndpointNode.BYTES_MAX) + "{\"then\":[{\"op\":\"delete\",\"key\":\"a\"}]}";
         var body = ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8));
-        return request(
-                1, new SingleRequest(method, "/v1/txn", "", UUID.randomUUID().toString(), fence, body).encode());
+
+        client.send(request(1, new SingleRequest("POST", "/v1/txn", "", "a", "nightly;7", body).encode()));
+
+        assertThat(node.finished()).containsExactly("POST /v1/txn execute lock-lost");
     }
 
-    private static ConnectionRequest lock(String method, String query, String id) {
-        return request(1, new SingleRequest(method, "/v1/locks/nightly", query, id).encode());
+    private static ConnectionRequest single(String method, String path, String query, String id) {
+        return request(1, new SingleRequest(method, path, query, id).encode());
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.concord.server.http.access.RuleResource;
 import io.concord.server.http.access.TokenKeyResource;
 import io.concord.server.http.access.TokenResource;
 import io.concord.server.http.admission.AdmissionFilter;
-import io.concord.server.http.audit.AuditFilter;
 import io.concord.server.http.cluster.BackupResource;
 import io.concord.server.http.cluster.ClusterResource;
 import io.concord.server.http.cluster.RestoreResource;
@@ -70,7 +69,7 @@ final class Resources {
             TargetResource.class);
 
     static final List<Class<?>> PROVIDERS = List.of(
-            AdmissionFilter.class, AuditFilter.class, EntryWriter.class, FailureMapper.class, ProblemWriter.class);
+            AdmissionFilter.class, EntryWriter.class, FailureMapper.class, ProblemWriter.class);
 
     private Resources() {}
 

@@ -35,9 +35,9 @@ class ContainerTest {
     }
 
     @Test
-    void it_lacks_only_the_metrics_and_the_error_page_of_open_liberty() {
+    void it_lacks_only_the_error_page_of_open_liberty() {
         assertThat(annotated("jakarta.ws.rs.ext.Provider"))
-                .containsExactlyInAnyOrderElementsOf(names(Resources.PROVIDERS, "RequestMetricsFilter"));
+                .containsExactlyInAnyOrderElementsOf(names(Resources.PROVIDERS));
         assertThat(annotated("jakarta.servlet.annotation.WebServlet"))
                 .containsExactlyInAnyOrderElementsOf(names(Container.SERVLETS, "ErrorPage"));
     }
