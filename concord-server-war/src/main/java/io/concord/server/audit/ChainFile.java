@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * The current file of the audit log, the end of the chain of lines. Appends lines and begins a new file when this one is large or
  * old. When the file is opened, everything after the last intact line is cut off, kept in a file beside it and reported in the
  * next line. Used by one thread.
+ *
+ * <p>The chain of hashes is not a signature. It shows a change only to a reader who has kept a later hash elsewhere.
  */
 final class ChainFile implements AutoCloseable {
     private static final Pattern TIME = Pattern.compile("\"time\":\"([^\"]{1,40})\"");

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 /**
  * The condition that the caller still holds a lock. The state machine checks it when it carries out the write: a fenced write is
  * a transaction whose first step touches the entry of the lock and changes nothing. If that entry is gone, the whole transaction
- * is refused.
+ * is refused. A comparison would not do, because it would only choose the other branch.
  *
  * @param prefix of the keys in the queue of the lock, such as {@code locks/nightly/}
  * @param token the revision that wrote the entry of the lock

@@ -14,6 +14,9 @@ import java.util.function.LongSupplier;
 /**
  * A pool of threads that write to connections. A few threads are enough while the clients read. A client that does not read holds
  * a thread until the server's write timeout; the pool then grows, so that other clients do not wait.
+ *
+ * <p>Open Liberty 26.0.0.5 has no non-blocking output: with a {@code WriteListener}, {@code isReady} is always true and each
+ * write still blocks.
  */
 public final class WritingThreads implements Executor {
     /** Nanoseconds after which a running task counts as held by a client that does not read. */

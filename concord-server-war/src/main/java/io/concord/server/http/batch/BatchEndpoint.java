@@ -21,6 +21,9 @@ import java.util.Set;
  * Executes many independent operations in one request, in the binary format of the client library. Answers 200 whatever the
  * operations result in. Not a JAX-RS resource, because the client sends almost everything here, and JAX-RS with CDI was a quarter
  * of the cost of a small batch. Otherwise requests are served as by a JAX-RS resource.
+ *
+ * <p>The container's thread reads the body and blocks. The body mostly arrives with the head, and a {@code ReadListener} would
+ * cost a change of threads.
  */
 @WebServlet(
         urlPatterns = {Routes.BATCH, BatchEndpoint.WITH_SLASH},

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A standing connection of a client: takes requests as messages of a WebSocket and answers them, several at once. The container
  * delivers one frame after the other. Nothing here blocks, so that no request waits for an earlier one.
+ *
+ * <p>The node verifies Concord's own tokens in any message. The container verifies those of an identity provider only in the
+ * handshake, so a client with a new one opens a new connection.
  */
 final class Connection extends Endpoint {
     /** Requests under way at once, including those whose answers the client has not read yet. */

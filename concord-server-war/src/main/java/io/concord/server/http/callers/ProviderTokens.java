@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies callers by tokens of the identity provider. Only this class reads the claims of such tokens, which the container
  * verifies on request (MicroProfile JWT).
+ *
+ * <p>The container does not verify every request ({@code useAuthenticationDataForUnprotectedResource}), because that took 37 %
+ * of a small request's time.
  */
 final class ProviderTokens {
     private static final System.Logger LOG = System.getLogger(ProviderTokens.class.getName());

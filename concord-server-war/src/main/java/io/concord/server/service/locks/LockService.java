@@ -29,7 +29,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Acquires, keeps and releases locks, semaphores and elections on behalf of a caller. */
+/**
+ * Acquires, keeps and releases locks, semaphores and elections on behalf of a caller.
+ *
+ * <p>The key of a caller's entry is derived from the request id, so a retry finds it even after the cluster has forgotten the
+ * request. The entry has a time to live, because a lease would cost a second commit. That time includes the wait: if a holder
+ * fails that waited less, the lock stays that much longer.
+ */
 public final class LockService {
     private final StoreService store;
     private final Turns turns;

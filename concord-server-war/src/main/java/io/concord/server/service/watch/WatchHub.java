@@ -18,7 +18,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Runs all watches of a node, from their first event to their last. */
+/**
+ * Runs all watches of a node, from their first event to their last.
+ *
+ * <p>It sends progress events, because the server notices a lost client only when it writes. It checks tokens and rules against
+ * the newest view, so a revocation from a snapshot counts like one from the log.
+ */
 public final class WatchHub implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(WatchHub.class.getName());
 
