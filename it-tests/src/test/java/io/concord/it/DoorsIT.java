@@ -67,7 +67,8 @@ class DoorsIT {
             403 | READER | POST   | /v1/locks/NAME?token=1
             403 | READER | DELETE | /v1/locks/NAME?token=1
             """)
-    void a_request_for_a_lock_has_one_answer(int status, TokenGroup group, String method, String target) throws IOException {
+    void a_request_for_a_lock_has_one_answer(int status, TokenGroup group, String method, String target)
+            throws IOException {
         assertThat(statuses(group, door -> door.send(method, target, "", ""))).containsExactly(status);
     }
 
@@ -76,7 +77,8 @@ class DoorsIT {
         var statuses = statuses(TokenGroup.WRITER, door -> {
             var held = Client.json(door.send("POST", "/v1/locks/NAME", "", ""));
             var own = "/v1/locks/NAME?token=" + held.get("token");
-            assertThat(door.send("POST", "/v1/locks/NAME", "", "")).contains("\"holder\":{\"token\":" + held.get("token"));
+            assertThat(door.send("POST", "/v1/locks/NAME", "", ""))
+                    .contains("\"holder\":{\"token\":" + held.get("token"));
             assertThat(door.send("POST", own + "&ttl=1m", "", "")).contains("\"ttl\":\"PT1M\"");
             door.send("POST", "/v1/txn", held.getString("fence"), INCREMENT);
             door.send("POST", "/v1/txn", held.getString("fence"), GET);
@@ -93,7 +95,7 @@ class DoorsIT {
     @Test
     void transactions_have_the_same_answers() throws IOException {
         var statuses = statuses(TokenGroup.WRITER, door -> {
-            door.send("POST", "/v1/txn?dryRun", "", INCREMENT);
+            door.send("POST", "/v1/txn?dry-run", "", INCREMENT);
             assertThat(door.send("POST", "/v1/txn", "", PUT)).contains("\"succeeded\":true", "\"type\":\"written\"");
             assertThat(door.send("POST", "/v1/txn", "", GET)).contains("xxx");
             door.send("POST", "/v1/txn", "", INCREMENT);
@@ -140,7 +142,7 @@ class DoorsIT {
     /** Sends requests in which {@code NAME} stands for a name of its own, and keeps the answers. */
     private abstract static class Door {
         final List<Answer> answers = new ArrayList<>();
-        private final String name = "doors-" + UUID.randomUUID();
+        private final String name = "through-a-door-" + UUID.randomUUID();
 
         abstract Answer exchange(String method, String target, String fence, byte[] body) throws IOException;
 
@@ -197,8 +199,11 @@ class DoorsIT {
             var request = new ConnectionRequest(1, 20_000, 0, "", ByteBuffer.wrap(single.encode()));
             received = new CompletableFuture<>();
             socket.sendBinary(ByteBuffer.wrap(request.encode()), true).join();
-            var answer = ConnectionAnswer.decode(received.orTimeout(30, TimeUnit.SECONDS).join());
-            return new Answer(answer.status(), StandardCharsets.UTF_8.decode(answer.body()).toString());
+            var answer = ConnectionAnswer.decode(
+                    received.orTimeout(30, TimeUnit.SECONDS).join());
+            return new Answer(
+                    answer.status(),
+                    StandardCharsets.UTF_8.decode(answer.body()).toString());
         }
 
         @Override

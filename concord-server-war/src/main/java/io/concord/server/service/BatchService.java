@@ -113,7 +113,8 @@ public final class BatchService {
 
     /** Returns the source for the linearizable reads. A batch without such a read needs no barrier. */
     private CompletionStage<Source> fresh(List<BatchOperation> operations, Caller caller, Deadline deadline) {
-        if (operations.stream().noneMatch(operation -> operation instanceof BatchOperation.Read read && !read.stale())) {
+        if (operations.stream()
+                .noneMatch(operation -> operation instanceof BatchOperation.Read read && !read.stale())) {
             return CompletableFuture.completedFuture(local(caller));
         }
         return log.linearizableView(deadline)

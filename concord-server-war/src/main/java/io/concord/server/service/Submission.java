@@ -188,7 +188,8 @@ final class Submission {
         private void prepare(KeyspaceView view) {
             store.access().recordGranted(caller, permissions);
             var inLog = fence == null ? operation : fence.guarded(context, operation, view);
-            command = store.command(context, firstMillis.getAsLong(), inLog, view.rules().revision());
+            command = store.command(
+                    context, firstMillis.getAsLong(), inLog, view.rules().revision());
         }
 
         /** An attempt whose leader was lost may have been carried out under the old rules. Then a refusal would be untrue. */
@@ -202,7 +203,8 @@ final class Submission {
                 store.access().admit(caller, view, permissions);
             }
             var sent = command();
-            command = new Command.Write(sent.origin().by(view.rules().revision()), sent.deadlineMillis(), sent.operation());
+            command = new Command.Write(
+                    sent.origin().by(view.rules().revision()), sent.deadlineMillis(), sent.operation());
         }
 
         private Command.Write command() {

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,7 +159,14 @@ class BackupServiceTest {
     }
 
     private Outcome outcome(Operation operation) {
-        return store().write(request(), operation).toCompletableFuture().join().outcome();
+        try {
+            return store().write(request(), operation)
+                    .toCompletableFuture()
+                    .join()
+                    .outcome();
+        } catch (CompletionException e) {
+            throw (RequestFailure) RequestFailure.causeOf(e);
+        }
     }
 
     private WriteContext request() {

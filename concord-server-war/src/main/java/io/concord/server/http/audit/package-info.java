@@ -6,4 +6,3 @@
 package io.concord.server.http.audit;
 
 import org.jspecify.annotations.NullMarked;
-

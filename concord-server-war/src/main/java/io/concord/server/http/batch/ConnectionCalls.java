@@ -99,7 +99,8 @@ public class ConnectionCalls {
                     peer.setCaller(callers.of(request.token()));
                 }
                 var caller = callers.again(peer.caller(), report.auditRecord());
-                var admitted = admission.admit(caller, peer.line().address(), request.body().remaining());
+                var admitted = admission.admit(
+                        caller, peer.line().address(), request.body().remaining());
                 account = admitted.account();
                 var match = single.map(resources::find);
                 report.setOperation(match.map(found -> found.method().getName()).orElse(BatchBody.OPERATION));
@@ -117,14 +118,16 @@ public class ConnectionCalls {
             var bytes = new byte[request.body().remaining()];
             request.body().get(bytes);
             return store.anythingAllowed(admitted.caller(), deadline)
-                    .thenCompose(allowed -> batches.answer(admitted.caller(), admitted.account(), bytes, deadline, Optional.empty()))
+                    .thenCompose(allowed ->
+                            batches.answer(admitted.caller(), admitted.account(), bytes, deadline, Optional.empty()))
                     .thenApply(body -> {
                         report.finished(HttpServletResponse.SC_OK, null);
                         return answer(HttpServletResponse.SC_OK, 0, body);
                     });
         }
 
-        private CompletionStage<ConnectionAnswer> call(ResourceMethods.Match match, Admission.Admitted admitted, Deadline deadline) {
+        private CompletionStage<ConnectionAnswer> call(
+                ResourceMethods.Match match, Admission.Admitted admitted, Deadline deadline) {
             var asked = new FrameRequest(request, single.orElseThrow(), admitted.caller(), admitted.identity());
             // The resource for transactions checks this, too, but would block until the cluster confirms a refusal.
             var response = single.orElseThrow().isTransaction()

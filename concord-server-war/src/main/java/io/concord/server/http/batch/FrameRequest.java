@@ -58,7 +58,9 @@ final class FrameRequest extends HttpServletRequestWrapper {
             case Headers.IDEMPOTENCY_KEY -> single.requestId();
             case Headers.FENCE -> single.fence().isEmpty() ? null : single.fence();
             case Headers.DEADLINE ->
-                message.deadlineMillis() == 0 ? null : Instant.ofEpochMilli(message.deadlineMillis()).toString();
+                message.deadlineMillis() == 0
+                        ? null
+                        : Instant.ofEpochMilli(message.deadlineMillis()).toString();
             default -> null;
         };
     }

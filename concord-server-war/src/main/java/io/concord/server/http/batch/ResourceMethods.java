@@ -86,7 +86,8 @@ final class ResourceMethods {
                 if (method == null) {
                     throw ContainerProblems.asFailure(ErrorCode.METHOD_NOT_ALLOWED);
                 }
-                return new Match(route.resources(), method, path.groupCount() == 0 ? "" : PercentDecoder.path(path.group(1)));
+                return new Match(
+                        route.resources(), method, path.groupCount() == 0 ? "" : PercentDecoder.path(path.group(1)));
             }
         }
         throw ContainerProblems.asFailure(ErrorCode.NOT_FOUND);

@@ -108,13 +108,17 @@ public abstract class QueueResource extends StoreResource {
         }
         var expiry = lease.map(Expiry::withLease)
                 .orElseGet(() -> Expiry.after(ttl.plus(wait).toMillis()));
-        var claim = new LockService.Claim(name, value(name, query, body), expiry, wait, RequestContext.rateLimited(request));
+        var claim = new LockService.Claim(
+                name, value(name, query, body), expiry, wait, RequestContext.rateLimited(request));
         return locks.acquire(write, claim).thenApply(claimed -> {
             claimed.heldBy().ifPresent(holder -> {
                 throw new ProblemFailure(json.heldBy(name, holder));
             });
-            return responses.answered(claimed.reply(), write, name.toString(), written ->
-                    EntryResponses.json(held(name, written.revision(), lease, ttl), written.revision()));
+            return responses.answered(
+                    claimed.reply(),
+                    write,
+                    name.toString(),
+                    written -> EntryResponses.json(held(name, written.revision(), lease, ttl), written.revision()));
         });
     }
 
@@ -122,8 +126,12 @@ public abstract class QueueResource extends StoreResource {
         query.refuse(QueryParameters.LEASE, QueryParameters.WAIT);
         query.refuse(ownParameters().toArray(String[]::new));
         long token = token(query);
-        return locks.keep(write, name, token, ttl).thenApply(reply -> responses.answered(reply, write, name.toString(), touched ->
-                EntryResponses.json(held(name, token, Optional.empty(), ttl), touched.revision())));
+        return locks.keep(write, name, token, ttl)
+                .thenApply(reply -> responses.answered(
+                        reply,
+                        write,
+                        name.toString(),
+                        touched -> EntryResponses.json(held(name, token, Optional.empty(), ttl), touched.revision())));
     }
 
     @DELETE
@@ -131,7 +139,8 @@ public abstract class QueueResource extends StoreResource {
         var name = new LockName(kind, text);
         var query = query(RELEASE);
         var write = requests.context(request, query);
-        return locks.release(write, name, token(query)).thenApply(reply -> responses.deleted(reply, write, name.toString()));
+        return locks.release(write, name, token(query))
+                .thenApply(reply -> responses.deleted(reply, write, name.toString()));
     }
 
     private Set<String> ownParameters() {

@@ -127,7 +127,8 @@ public final class LockService {
     /** Returns a view with the token's revision. Refuses a caller that may only read, even if there is nothing to change. */
     private CompletionStage<KeyspaceView> read(WriteContext context, Fence fence) {
         return store.changingAllowed(context.caller(), context.deadline())
-                .thenCompose(allowed -> store.readSince(fence.token(), context.caller(), fence.permissions(), context.deadline()));
+                .thenCompose(allowed ->
+                        store.readSince(fence.token(), context.caller(), fence.permissions(), context.deadline()));
     }
 
     /** One attempt of a request for a lock. */

@@ -16,12 +16,14 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 import io.concord.server.Node;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.MemoryGuard;
 import io.concord.server.service.ReplicatedLog;
+import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.WriteContext;
 import io.concord.server.service.locks.LockName;
@@ -165,6 +167,9 @@ final class Edits {
         try {
             return stage.toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
+            if (e.getCause() instanceof RequestFailure known && known.code().effect() == ErrorCode.Effect.REFUSED) {
+                throw known;
+            }
             throw new IllegalStateException("the embedded node has failed: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

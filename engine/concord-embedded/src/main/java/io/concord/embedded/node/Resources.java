@@ -68,8 +68,8 @@ final class Resources {
             ServiceResource.class,
             TargetResource.class);
 
-    static final List<Class<?>> PROVIDERS = List.of(
-            AdmissionFilter.class, EntryWriter.class, FailureMapper.class, ProblemWriter.class);
+    static final List<Class<?>> PROVIDERS =
+            List.of(AdmissionFilter.class, EntryWriter.class, FailureMapper.class, ProblemWriter.class);
 
     private Resources() {}
 
