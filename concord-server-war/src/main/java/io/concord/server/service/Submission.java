@@ -86,7 +86,7 @@ final class Submission {
         }
         return log.linearizableView(deadline)
                 .handle((newest, failure) -> passing(writes, write -> {
-                    var view = failure == null ? newest : local;
+                    var view = failure == null ? caller.admittedTo(newest) : local;
                     if (!write.isAllowedIn(view)) {
                         if (failure != null) {
                             write.failure = failure;
@@ -202,6 +202,7 @@ final class Submission {
                 }
                 store.access().admit(caller, view, permissions);
             }
+            caller.admittedTo(view);
             var sent = command();
             command = new Command.Write(
                     sent.origin().by(view.rules().revision()), sent.deadlineMillis(), sent.operation());

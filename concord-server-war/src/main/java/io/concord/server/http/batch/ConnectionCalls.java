@@ -1,5 +1,6 @@
 package io.concord.server.http.batch;
 
+import io.concord.server.http.entries.TransactionResource;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
@@ -130,7 +131,7 @@ public class ConnectionCalls {
                 ResourceMethods.Match match, Admission.Admitted admitted, Deadline deadline) {
             var asked = new FrameRequest(request, single.orElseThrow(), admitted.caller(), admitted.identity());
             // The resource for transactions checks this, too, but would block until the cluster confirms a refusal.
-            var response = single.orElseThrow().isTransaction()
+            var response = match.method().getDeclaringClass() == TransactionResource.class
                     ? store.anythingAllowed(admitted.caller(), deadline).thenCompose(allowed -> match.call(asked))
                     : match.call(asked);
             return response.thenApply(this::answered);
