@@ -1,6 +1,5 @@
 package io.concord.server.http.batch;
 
-import io.concord.server.http.entries.TransactionResource;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
@@ -9,6 +8,7 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.Admission;
 import io.concord.server.http.audit.CallReport;
 import io.concord.server.http.callers.Callers;
+import io.concord.server.http.entries.TransactionResource;
 import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.http.requests.BoundedBody;

@@ -299,12 +299,13 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
     }
 
     private CompletableFuture<byte @Nullable []> change(Change change) {
-var askedMillis = ReplicaThread.nowMillis();
+        var askedMillis = ReplicaThread.nowMillis();
         return onThread((member, now, result) -> {
-if (ReplicaThread.nowMillis() - askedMillis > CHANGE_WAIT_MILLIS_MAX) {
-result.completeExceptionally(UnavailableException.notNow("this node could not begin in time. Nothing happened; retry"));
-return;
-}
+            if (ReplicaThread.nowMillis() - askedMillis > CHANGE_WAIT_MILLIS_MAX) {
+                result.completeExceptionally(
+                        UnavailableException.notNow("this node could not begin in time. Nothing happened; retry"));
+                return;
+            }
             var proposed = change.on(member, now, outcome -> {
                 if (outcome instanceof ProposalOutcome.Applied) {
                     result.complete(null);

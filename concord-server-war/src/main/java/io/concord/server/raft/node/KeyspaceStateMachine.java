@@ -1,6 +1,5 @@
 package io.concord.server.raft.node;
 
-import io.concord.server.raft.requests.Replies;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.state.Keyspace;
@@ -8,6 +7,7 @@ import io.concord.core.state.KeyspaceView;
 import io.concord.raft.replica.TimedStateMachine;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Formats;
+import io.concord.server.raft.requests.Replies;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -34,7 +34,7 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     KeyspaceStateMachine(Keyspace keyspace, Formats formats, AppliedTime time, LongConsumer applyNanos) {
         this.keyspace = keyspace;
         this.formats = formats;
-this.replies = new Replies(formats.versions());
+        this.replies = new Replies(formats.versions());
         this.time = time;
         this.applyNanos = applyNanos;
     }

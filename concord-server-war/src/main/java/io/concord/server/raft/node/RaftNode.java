@@ -1,6 +1,5 @@
 package io.concord.server.raft.node;
 
-import io.concord.server.raft.requests.Replies;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.consensus.Settings;
@@ -26,6 +25,7 @@ import io.concord.server.raft.requests.Formats;
 import io.concord.server.raft.requests.LevelGate;
 import io.concord.server.raft.requests.PauseWatch;
 import io.concord.server.raft.requests.RaftLog;
+import io.concord.server.raft.requests.Replies;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterControl;
 import io.concord.server.service.DiskUse;
@@ -137,13 +137,15 @@ public final class RaftNode implements AutoCloseable {
         this.events = new NodeEvents(config.nodeId());
         this.digests = new DigestWatch(config.nodeId(), this::majority, this::isVoter, this::report, this::exclude);
         var store = new KeyspaceStateMachine(keyspace, formats, time, times.applyNanos());
-var opened = open(store, formats, times);
+        var opened = open(store, formats, times);
         this.member = opened.member();
         this.cluster = cluster(version, formats.versions().newestLevel());
         this.control = new RaftControl(opened, cluster, threads.timers(), threads.answers(), pauses);
         this.pings = pings();
-        this.log =
-                log(opened.log(), store.replies(), new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
+        this.log = log(
+                opened.log(),
+                store.replies(),
+                new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
         member.onLeadershipChange(this::leadershipChanged);
     }
 
@@ -294,8 +296,8 @@ var opened = open(store, formats, times);
     private RaftLog log(Settable raft, Replies replies, LevelGate levels) {
         return new RaftLog(
                 keyspace,
-raft,
-replies,
+                raft,
+                replies,
                 cluster,
                 threads.timers(),
                 threads.answers(),

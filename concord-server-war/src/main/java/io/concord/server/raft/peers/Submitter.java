@@ -1,6 +1,5 @@
 package io.concord.server.raft.peers;
 
-import java.util.function.UnaryOperator;
 import io.concord.raft.replica.ProposalOutcome;
 import io.concord.raft.replica.ReplicaStatus;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,10 +84,14 @@ public final class Submitter {
     public void onSubmit(PeerMessage.Submit submit, UnaryOperator<byte[]> portable, Consumer<PeerMessage> reply) {
         // The peer's caller may read its write there at once, as a request for a lock does.
         submitLocally(submit.command(), reportCommits)
-                .thenAcceptAsync(attempt -> {
-var sent = attempt instanceof Attempt.Applied applied ? new Attempt.Applied(applied.index(), portable.apply(applied.answer())) : attempt;
-reply.accept(new PeerMessage.Answer(submit.id(), sent));
-}, executor);
+                .thenAcceptAsync(
+                        attempt -> {
+                            var sent = attempt instanceof Attempt.Applied applied
+                                    ? new Attempt.Applied(applied.index(), portable.apply(applied.answer()))
+                                    : attempt;
+                            reply.accept(new PeerMessage.Answer(submit.id(), sent));
+                        },
+                        executor);
     }
 
     public void onAnswer(PeerMessage.Answer answer) {

@@ -65,7 +65,7 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
     public RaftLog(
             Keyspace keyspace,
             Settable raft,
-Replies replies,
+            Replies replies,
             Quorum quorum,
             ScheduledExecutorService scheduler,
             Executor answers,
@@ -76,7 +76,7 @@ Replies replies,
             int requestsInFlightMax) {
         this.keyspace = keyspace;
         this.raft = raft;
-this.replies = replies;
+        this.replies = replies;
         this.quorum = quorum;
         this.scheduler = scheduler;
         this.answers = answers;

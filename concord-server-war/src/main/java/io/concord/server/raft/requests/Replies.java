@@ -1,11 +1,11 @@
 package io.concord.server.raft.requests;
 
-import io.concord.core.operation.Reply;
-import io.concord.core.command.ReplyCodec;
-import io.concord.core.operation.Outcome;
 import io.concord.core.command.Batched;
+import io.concord.core.command.ReplyCodec;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatVersions;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Reply;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +51,9 @@ public final class Replies {
     }
 
     Reply reply(byte[] answer) {
-        return answer.length > 0 ? ReplyCodec.decode(answer, versions) : take(answer).reply();
+        return answer.length > 0
+                ? ReplyCodec.decode(answer, versions)
+                : take(answer).reply();
     }
 
     private Kept take(byte[] answer) {
@@ -60,7 +62,11 @@ public final class Replies {
 
     private static long valueBytes(Outcome outcome) {
         return outcome instanceof Batched batch
-                ? batch.replies().stream().mapToLong(reply -> valueBytes(reply.outcome())).sum()
-                : outcome.returned().stream().mapToLong(entry -> entry.value().size()).sum();
+                ? batch.replies().stream()
+                        .mapToLong(reply -> valueBytes(reply.outcome()))
+                        .sum()
+                : outcome.returned().stream()
+                        .mapToLong(entry -> entry.value().size())
+                        .sum();
     }
 }

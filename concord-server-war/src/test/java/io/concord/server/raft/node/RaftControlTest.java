@@ -135,7 +135,10 @@ class RaftControlTest {
         await().until(() -> member.standstillMillis() > askedAfterMillis + 1_100);
         holding.countDown();
 
-        assertThat(change.toCompletableFuture()).failsWithin(NodeCluster.TIMEOUT).withThrowableThat().withMessageContaining("could not begin in time");
+        assertThat(change.toCompletableFuture())
+                .failsWithin(NodeCluster.TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("could not begin in time");
     }
 
     /** Keeps the replica's thread busy until {@link #holding} is released. */

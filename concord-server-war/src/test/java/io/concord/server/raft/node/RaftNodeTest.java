@@ -3,10 +3,10 @@ package io.concord.server.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.concord.core.operation.DataOperation;
 import io.concord.core.command.Command;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Reply;
 import io.concord.server.TestWrites;
@@ -77,9 +77,11 @@ class RaftNodeTest {
             var stored = NodeCluster.view(leader).get(put.at()).orElseThrow().value();
             var swap = new DataOperation.Put(put.at(), put.value(), put.precondition(), put.expiry(), true);
 
-            var reply = cluster.node(id).log()
+            var reply = cluster.node(id)
+                    .log()
                     .append(new Command.Write(write.origin(), Command.Write.NO_DEADLINE, swap), NodeCluster.deadline())
-                    .toCompletableFuture().join();
+                    .toCompletableFuture()
+                    .join();
 
             var previous = assertThat(reply.outcome().returned().get(0).value()).isEqualTo(stored);
             if (cluster.node(id) == leader) {

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.core.format.FormatVersions;
-import io.concord.server.raft.requests.Replies;
 import io.concord.core.command.Command;
 import io.concord.core.command.ReplyCodec;
+import io.concord.core.format.FormatVersions;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
@@ -19,6 +18,7 @@ import io.concord.server.raft.requests.Formats;
 import io.concord.server.raft.requests.LevelGate;
 import io.concord.server.raft.requests.PauseWatch;
 import io.concord.server.raft.requests.RaftLog;
+import io.concord.server.raft.requests.Replies;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.RequestFailure;
 import java.time.Duration;
@@ -89,7 +89,7 @@ class SlowReadersTest {
         return new RaftLog(
                 new Keyspace(),
                 TestNodes.leader(command -> CompletableFuture.completedFuture(ReplyCodec.encode(written))),
-new Replies(FormatVersions.CURRENT),
+                new Replies(FormatVersions.CURRENT),
                 TestNodes.quorum(Optional::empty),
                 threads.timers(),
                 answers,

@@ -3,8 +3,8 @@ package io.concord.server.raft.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.concord.core.format.FormatVersions;
 import io.concord.core.command.Command;
+import io.concord.core.format.FormatVersions;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.Keyspace;
 import io.concord.server.TestWrites;
@@ -41,7 +41,7 @@ class LevelGateTest {
                 submitted.add(command);
                 return new CompletableFuture<>();
             }),
-new Replies(FormatVersions.CURRENT),
+            new Replies(FormatVersions.CURRENT),
             TestNodes.quorum(Optional::empty),
             timers,
             Runnable::run,

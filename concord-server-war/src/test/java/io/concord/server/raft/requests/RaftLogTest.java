@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.concord.core.format.FormatVersions;
 import io.concord.core.command.Command;
+import io.concord.core.format.FormatVersions;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
@@ -39,7 +39,7 @@ class RaftLogTest {
     private final RaftLog log = new RaftLog(
             keyspace,
             TestNodes.leader(command -> new CompletableFuture<>()),
-new Replies(FormatVersions.CURRENT),
+            new Replies(FormatVersions.CURRENT),
             TestNodes.quorum(() -> broken),
             timers,
             Runnable::run,
