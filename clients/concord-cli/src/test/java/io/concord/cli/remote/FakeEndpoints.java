@@ -1,5 +1,7 @@
 package io.concord.cli.remote;
 
+import java.net.Socket;
+import java.util.concurrent.CopyOnWriteArrayList;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -18,6 +20,9 @@ import javax.net.ssl.SSLContext;
 
 /** HTTP servers that replace nodes in tests. They use loopback and free ports. */
 public final class FakeEndpoints implements AutoCloseable {
+    // Justification: the ports belong to the process, so does their list.
+    private static final List<Socket> OCCUPANTS = new CopyOnWriteArrayList<>();
+
     private final List<HttpServer> servers = new ArrayList<>();
     private final List<ServerSocket> silent = new ArrayList<>();
 
@@ -83,10 +88,12 @@ public final class FakeEndpoints implements AutoCloseable {
         }
     }
 
-    /** Returns an address at which nothing listens. */
+    /** Returns an address at which nothing listens. A connection occupies the port, so no other test can get it. */
     public static URI nobody() {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return URI.create("http://127.0.0.1:" + socket.getLocalPort());
+            var occupant = new Socket(socket.getInetAddress(), socket.getLocalPort(), socket.getInetAddress(), 0);
+            OCCUPANTS.addAll(List.of(occupant, socket.accept()));
+            return URI.create("http://127.0.0.1:" + occupant.getLocalPort());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
