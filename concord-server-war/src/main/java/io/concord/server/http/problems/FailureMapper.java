@@ -37,7 +37,9 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
     @Override
     public Response toResponse(Throwable thrown) {
         var problem = problem(unwrapped(thrown));
-        var response = problem.toResponse(RequestContext.requestId(request));
+        // A forbidden write has no outcome, however late its permission is checked.
+        var requestId = problem.code() == ErrorCode.FORBIDDEN ? null : RequestContext.requestId(request);
+        var response = problem.toResponse(requestId);
         return allowed(thrown)
                 .map(methods -> Response.fromResponse(response)
                         .header(HttpHeaders.ALLOW, methods)
