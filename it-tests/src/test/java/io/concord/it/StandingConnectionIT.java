@@ -146,10 +146,19 @@ class StandingConnectionIT extends StandingClients {
         socket.abort();
     }
 
+    /** The node sends a further ping only if the container has passed on the pong. Without that, answers would just be slower. */
     @Test
-    void a_pong_between_the_frames_of_a_request_is_ignored() throws InterruptedException {
+    void the_node_receives_pongs_also_between_the_frames_of_a_request() {
+        var pings = new AtomicInteger();
         var statuses = new LinkedBlockingQueue<Integer>();
         var socket = socket(new WebSocket.Listener() {
+            @Override
+            public @Nullable CompletionStage<?> onPing(WebSocket from, ByteBuffer data) {
+                pings.incrementAndGet();
+                from.request(1);
+                return null;
+            }
+
             @Override
             public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {
                 var message = new byte[data.remaining()];
@@ -163,12 +172,17 @@ class StandingConnectionIT extends StandingClients {
         var request = new ConnectionRequest(1, 0, 0, "", ByteBuffer.wrap(batch)).encode();
 
         try {
-            socket.sendBinary(ByteBuffer.wrap(request, 0, 10), false).join();
-            socket.sendPong(ByteBuffer.allocate(Long.BYTES)).join();
-            socket.sendBinary(ByteBuffer.wrap(request, 10, request.length - 10), true)
-                    .join();
-
-            assertThat(statuses.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(200);
+            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
+                socket.sendBinary(ByteBuffer.wrap(request, 0, 10), false).join();
+                // Fails if the JDK answers a ping at the same time.
+                socket.sendPong(ByteBuffer.allocate(Long.BYTES))
+                        .exceptionally(busy -> socket)
+                        .join();
+                socket.sendBinary(ByteBuffer.wrap(request, 10, request.length - 10), true)
+                        .join();
+                assertThat(statuses.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo(200);
+                return pings.get() > 2;
+            });
         } finally {
             socket.abort();
         }

@@ -2,7 +2,7 @@ package io.concord.server.http.batch;
 
 import io.concord.core.protocol.batch.ConnectionAnswer;
 import jakarta.websocket.RemoteEndpoint;
-import jakarta.websocket.SendResult;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AnswerQueue {
     private final RemoteEndpoint.Async remote;
+    private final DirectSends direct;
     private final Runnable broken;
 
     // Guarded by this.
@@ -25,8 +26,9 @@ final class AnswerQueue {
     private record Waiting(ConnectionAnswer answer, Runnable done) {}
 
     /** @param broken runs when the client does not read in time, or the connection has failed */
-    AnswerQueue(RemoteEndpoint.Async remote, Runnable broken) {
+    AnswerQueue(RemoteEndpoint.Async remote, DirectSends direct, Runnable broken) {
         this.remote = remote;
+        this.direct = direct;
         this.broken = broken;
     }
 
@@ -44,7 +46,7 @@ final class AnswerQueue {
             }
         }
         if (isNext) {
-            send(added);
+            sendFirst(added);
         } else {
             done.run();
         }
@@ -65,18 +67,40 @@ final class AnswerQueue {
         dropped.forEach(answer -> answer.done().run());
     }
 
-    private void send(Waiting next) {
+    /** Only the thread that has added an answer sends directly, so that it does not go on with the answers of others. */
+    private void sendFirst(Waiting first) {
+        var message = nextPart(first);
+        boolean isSent;
+        try {
+            isSent = direct.trySend(message);
+        } catch (IOException | IllegalStateException e) {
+            sent(first, false);
+            return;
+        }
+        if (isSent) {
+            sent(first, true);
+        } else {
+            sendLater(first, message);
+        }
+    }
+
+    private void sendLater(Waiting next, byte[] message) {
+        direct.count(message);
+        remote.sendBinary(ByteBuffer.wrap(message), result -> sent(next, result.isOK()));
+    }
+
+    private static byte[] nextPart(Waiting next) {
         var answer = next.answer();
         var body = answer.body();
         var part = body.slice(body.position(), Math.min(body.remaining(), ConnectionAnswer.PART_BYTES_MAX));
         body.position(body.position() + part.remaining());
         var message = new ConnectionAnswer(
                 answer.number(), answer.status(), answer.retryAfterSeconds(), !body.hasRemaining(), part);
-        remote.sendBinary(ByteBuffer.wrap(message.encode()), result -> sent(next, result));
+        return message.encode();
     }
 
-    private void sent(Waiting last, SendResult result) {
-        if (!result.isOK()) {
+    private void sent(Waiting last, boolean isOk) {
+        if (!isOk) {
             broken.run();
             return;
         }
@@ -96,7 +120,7 @@ final class AnswerQueue {
             last.done().run();
         }
         if (next != null) {
-            send(next);
+            sendLater(next, nextPart(next));
         }
     }
 }

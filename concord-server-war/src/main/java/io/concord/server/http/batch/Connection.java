@@ -10,6 +10,7 @@ import jakarta.websocket.CloseReason;
 import jakarta.websocket.CloseReason.CloseCodes;
 import jakarta.websocket.Endpoint;
 import jakarta.websocket.EndpointConfig;
+import jakarta.websocket.PongMessage;
 import jakarta.websocket.Session;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -69,9 +70,11 @@ final class Connection extends Endpoint {
         var remote = opened.getAsyncRemote();
         remote.setSendTimeout(all.https().writeTimeout().toMillis());
         session = opened;
-        answers =
-                new AnswerQueue(remote, () -> end(CloseCodes.VIOLATED_POLICY, "the client does not read its answers"));
+        var direct = new DirectSends(opened.getBasicRemote(), all.directSends());
+        answers = new AnswerQueue(
+                remote, direct, () -> end(CloseCodes.VIOLATED_POLICY, "the client does not read its answers"));
         all.add(this);
+        opened.addMessageHandler(PongMessage.class, pong -> direct.onPong(pong.getApplicationData()));
         opened.addMessageHandler(byte[].class, (frame, last) -> receive(frame, last));
         opened.addMessageHandler(
                 String.class, (text, last) -> end(CloseCodes.CANNOT_ACCEPT, "a request must be a binary message"));

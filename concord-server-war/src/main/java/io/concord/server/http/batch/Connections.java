@@ -4,10 +4,12 @@ import io.concord.server.config.HttpsSettings;
 import io.concord.server.service.NamedThreads;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.UnavailableException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,11 @@ public final class Connections implements AutoCloseable {
     private static final long THREAD_IDLE_SECONDS = 10;
     private static final long CLOSE_SECONDS = 2;
 
+    /** Fewer than {@link #THREADS}, because a held send can block the thread that closes its connection. */
+    private static final int DIRECT_SENDS_MAX = 2;
+
+    private final DirectSends.Shared directSends =
+            new DirectSends.Shared(new Semaphore(DIRECT_SENDS_MAX), new SecureRandom(), System::nanoTime);
     private final HttpsSettings https;
     private final int requestsMax;
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
@@ -61,6 +68,10 @@ public final class Connections implements AutoCloseable {
 
     HttpsSettings https() {
         return https;
+    }
+
+    DirectSends.Shared directSends() {
+        return directSends;
     }
 
     void add(Connection connection) {

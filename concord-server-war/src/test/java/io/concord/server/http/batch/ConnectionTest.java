@@ -172,7 +172,8 @@ class ConnectionTest {
         var sent = new int[1];
         var session = new FakeSession(connection(Caller.ANONYMOUS));
         session.stopReading();
-        var queue = new AnswerQueue(session.remote(), () -> sent[0] = -1);
+        var queue = new AnswerQueue(
+                session.remote(), new DirectSends(session.basicRemote(), all.directSends()), () -> sent[0] = -1);
         var whole = new byte[3 * ConnectionAnswer.PART_BYTES_MAX - 1];
 
         queue.add(new ConnectionAnswer(1, 200, 0, true, ByteBuffer.wrap(whole)), () -> sent[0]++);
@@ -192,15 +193,54 @@ class ConnectionTest {
     }
 
     @Test
+    void short_answers_leave_directly_as_long_as_the_client_answers_pings() {
+        var client = connect(Caller.ANONYMOUS);
+
+        for (int number = 0; number < 500; number++) {
+            client.send(request(number, gets(0)));
+        }
+
+        assertThat(client.directBytes()).isEqualTo(500 * client.parts().get(0).encode().length);
+        assertThat(client.pings()).hasSizeBetween(2, 25).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void only_the_right_pong_lets_answers_leave_directly_again() {
+        var client = connect(Caller.ANONYMOUS);
+        stall(client);
+        client.read();
+        int direct = client.directBytes();
+        assertThat(direct).isBetween(1, DirectSends.UNREAD_BYTES_MAX);
+
+        client.pong(ByteBuffer.allocate(Long.BYTES));
+        client.send(request(1, gets(1)));
+        client.read();
+        assertThat(client.directBytes()).isEqualTo(direct);
+        assertThat(client.pings()).hasSize(1);
+
+        client.pong(client.pings().get(0));
+        client.send(request(2, gets(1)));
+        assertThat(client.directBytes()).isGreaterThan(direct);
+    }
+
+    /** Stops reading, and sends requests until one answer waits for the client. */
+    private static void stall(FakeSession client) {
+        client.stopReading();
+        for (int number = 1; !client.isSending(); number++) {
+            assertThat(number).as("answers without a time limit").isLessThan(1_000);
+            client.send(request(-number, gets(1)));
+        }
+    }
+
+    @Test
     void a_client_that_does_not_read_or_asks_for_too_much_is_disconnected() {
         var slow = connect(Caller.ANONYMOUS);
-        slow.stopReading();
-        slow.send(request(1, gets(1)));
+        stall(slow);
         slow.timeOut();
 
         var greedy = connect(Caller.ANONYMOUS);
-        greedy.stopReading();
-        for (int number = 0; number <= Connection.REQUESTS_MAX; number++) {
+        stall(greedy);
+        for (int number = 1; number <= Connection.REQUESTS_MAX; number++) {
             assertThat(greedy.closeCode()).isZero();
             greedy.send(request(number, gets(0)));
         }
@@ -227,8 +267,8 @@ class ConnectionTest {
     void a_node_that_stops_answers_what_is_under_way_and_then_closes_the_connection() {
         var idle = connect(Caller.ANONYMOUS);
         var busy = connect(Caller.ANONYMOUS);
-        busy.stopReading();
-        busy.send(request(1, gets(1)));
+        stall(busy);
+        int earlier = busy.parts().size() - 1;
 
         all.close();
         assertThat(idle.closeCode()).isEqualTo(1001);
@@ -237,7 +277,9 @@ class ConnectionTest {
         busy.read();
         busy.read();
 
-        assertThat(busy.parts()).extracting(ConnectionAnswer::status).containsExactly(200, 503);
+        assertThat(busy.parts().stream().skip(earlier))
+                .extracting(ConnectionAnswer::status)
+                .containsExactly(200, 503);
         assertThat(busy.closeCode()).isEqualTo(1001);
     }
 

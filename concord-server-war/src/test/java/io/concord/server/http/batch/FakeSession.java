@@ -5,6 +5,7 @@ import io.concord.core.protocol.batch.ConnectionRequest;
 import jakarta.websocket.CloseReason;
 import jakarta.websocket.EndpointConfig;
 import jakarta.websocket.MessageHandler;
+import jakarta.websocket.PongMessage;
 import jakarta.websocket.RemoteEndpoint;
 import jakarta.websocket.SendHandler;
 import jakarta.websocket.SendResult;
@@ -30,6 +31,8 @@ final class FakeSession {
     private final List<ConnectionAnswer> parts = new ArrayList<>();
     private final ArrayDeque<SendHandler> sending = new ArrayDeque<>();
     private final Session session = proxy(Session.class, this::asked);
+    private final List<ByteBuffer> pings = new ArrayList<>();
+    private int directBytes;
     private boolean reads = true;
     private @Nullable CloseReason closed;
 
@@ -67,9 +70,14 @@ final class FakeSession {
         return Objects.requireNonNull(handlers.get(type));
     }
 
-    /** Stops reading: what is sent stays under way until {@link #read}. */
+    /** Stops reading: pings get no answer, and what is sent asynchronously stays under way until {@link #read}. */
     void stopReading() {
         reads = false;
+    }
+
+    /** Returns whether an asynchronous send is under way. */
+    boolean isSending() {
+        return !sending.isEmpty();
     }
 
     /** Reads one message, and lets the container report that. */
@@ -87,6 +95,27 @@ final class FakeSession {
         return proxy(RemoteEndpoint.Async.class, this::sent);
     }
 
+    /** Returns the endpoint that sends messages to this client on the current thread. */
+    RemoteEndpoint.Basic basicRemote() {
+        return proxy(RemoteEndpoint.Basic.class, this::sentDirectly);
+    }
+
+    /** Returns the size of all messages that were sent on the current thread. */
+    int directBytes() {
+        return directBytes;
+    }
+
+    /** Returns the pings that were sent, in order. */
+    List<ByteBuffer> pings() {
+        return pings;
+    }
+
+    // Justification: the connection has registered this handler for pongs.
+    @SuppressWarnings("unchecked")
+    void pong(ByteBuffer data) {
+        ((MessageHandler.Whole<PongMessage>) handler(PongMessage.class)).onMessage(data::duplicate);
+    }
+
     /** Returns the messages that were sent, in order. */
     List<ConnectionAnswer> parts() {
         return parts;
@@ -102,6 +131,9 @@ final class FakeSession {
             case "addMessageHandler" -> handlers.put(argument(arguments, 0), argument(arguments, 1));
             case "getAsyncRemote" -> {
                 return remote();
+            }
+            case "getBasicRemote" -> {
+                return basicRemote();
             }
             case "isOpen" -> {
                 return closed == null;
@@ -125,6 +157,20 @@ final class FakeSession {
             if (reads) {
                 read();
             }
+        }
+        return null;
+    }
+
+    private @Nullable Object sentDirectly(Object proxy, Method method, Object @Nullable [] arguments) {
+        var message = (ByteBuffer) argument(arguments, 0);
+        if (method.getName().equals("sendPing")) {
+            pings.add(message);
+            if (reads) {
+                pong(message);
+            }
+        } else {
+            directBytes += message.remaining();
+            parts.add(ConnectionAnswer.decode(message.array()));
         }
         return null;
     }
