@@ -203,7 +203,10 @@ final class StrangerProcess {
                 .u8(SUBMIT)
                 .i64(1)
                 .bytes(command);
-        return new BytesMessage(null, submit.toByteArray());
+        var message = new BytesMessage(null, submit.toByteArray());
+        // Members know each other's messages by this flag.
+        message.setFlag(org.jgroups.Message.Flag.NO_FC);
+        return message;
     }
 
     /** Returns a vote in the name of another member, as if the leader had asked for it. */
