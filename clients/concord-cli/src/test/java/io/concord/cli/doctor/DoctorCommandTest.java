@@ -73,7 +73,7 @@ class DoctorCommandTest {
 
     @Test
     void a_member_that_is_down_is_reported_last_and_the_others_are_examined() throws IOException {
-        var gone = FakeEndpoints.nobody().toString();
+        var gone = FakeEndpoints.closedPort().toString();
 
         int code = run(List.of(well("n1"), gone, well("n2")));
 
@@ -133,11 +133,11 @@ class DoctorCommandTest {
         var refusing = server(403, forbidden, forbidden);
 
         assertThat(run(List.of(
-                        FakeEndpoints.nobody().toString(),
-                        FakeEndpoints.nobody().toString())))
+                        FakeEndpoints.closedPort().toString(),
+                        FakeEndpoints.closedPort().toString())))
                 .isEqualTo(ExitCodes.UNAVAILABLE);
         assertThat(run(List.of(refusing))).isEqualTo(ExitCodes.REFUSED);
-        assertThat(run(List.of(refusing, FakeEndpoints.nobody().toString()))).isEqualTo(ExitCodes.UNAVAILABLE);
+        assertThat(run(List.of(refusing, FakeEndpoints.closedPort().toString()))).isEqualTo(ExitCodes.UNAVAILABLE);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString())
                 .contains(

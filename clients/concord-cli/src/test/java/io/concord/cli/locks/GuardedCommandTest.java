@@ -266,7 +266,7 @@ class GuardedCommandTest {
 
     @Test
     void a_cluster_that_does_not_answer_is_unavailable() {
-        assertThat(shell.concord("lock nightly --timeout 300ms -- true", FakeEndpoints.nobody()))
+        assertThat(shell.concord("lock nightly --timeout 300ms -- true", FakeEndpoints.closedPort()))
                 .isEqualTo(5);
     }
 

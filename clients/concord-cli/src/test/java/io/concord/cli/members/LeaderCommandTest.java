@@ -30,7 +30,7 @@ class LeaderCommandTest {
 
         assertThat(nodes.concord(
                         "leader move --timeout 3s",
-                        FakeEndpoints.nobody().toString(),
+                        FakeEndpoints.closedPort().toString(),
                         nodes.silent(),
                         follower,
                         leader))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class SnapshotCommandTest {
     private final ScriptedNodes nodes = new ScriptedNodes();
-    private final String nobody = FakeEndpoints.nobody().toString();
+    private final String closed = FakeEndpoints.closedPort().toString();
     private final String good = node(new Answer(200, "{\"index\":12}"));
 
     @RegisterExtension
@@ -32,10 +32,10 @@ class SnapshotCommandTest {
 
     @Test
     void other_nodes_write_a_snapshot_although_one_fails() {
-        assertThat(nodes.concord("snapshot --timeout 1s", nobody, good)).isEqualTo(3);
+        assertThat(nodes.concord("snapshot --timeout 1s", closed, good)).isEqualTo(3);
 
         assertThat(nodes.out).hasToString(good + ": snapshot up to index 12 of the log" + System.lineSeparator());
-        assertThat(nodes.err.toString()).contains(nobody + " did not write a snapshot: ");
+        assertThat(nodes.err.toString()).contains(closed + " did not write a snapshot: ");
     }
 
     @Test
@@ -52,7 +52,7 @@ class SnapshotCommandTest {
 
     @Test
     void the_exit_code_is_that_of_all_nodes_if_they_fail_alike() {
-        assertThat(nodes.concord("snapshot --timeout 1s", nobody)).isEqualTo(5);
+        assertThat(nodes.concord("snapshot --timeout 1s", closed)).isEqualTo(5);
         assertThat(nodes.concord("snapshot", node(FORBIDDEN), node(FORBIDDEN))).isEqualTo(4);
     }
 

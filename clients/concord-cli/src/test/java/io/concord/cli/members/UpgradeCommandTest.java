@@ -168,15 +168,15 @@ class UpgradeCommandTest {
     @Test
     void a_silent_node_is_a_reason_although_others_answer() throws IOException {
         answers.add(status("n1", 2, N1, N2, N3));
-        var nobody = FakeEndpoints.nobody().toString();
+        var closed = FakeEndpoints.closedPort().toString();
 
-        assertThat(run("check", "--endpoint", nobody, "--timeout", "1s", "--output", "json"))
+        assertThat(run("check", "--endpoint", closed, "--timeout", "1s", "--output", "json"))
                 .isEqualTo(3);
 
         assertThat(out.toString())
                 .contains(
                         "\"mayBegin\":false",
-                        "\"problems\":[\"" + nobody + " does not answer: no server listens at this address\"]",
+                        "\"problems\":[\"" + closed + " does not answer: no server listens at this address\"]",
                         "\"leader\":\"n1\"");
     }
 
@@ -200,7 +200,7 @@ class UpgradeCommandTest {
                 "upgrade",
                 "check",
                 "--endpoint",
-                FakeEndpoints.nobody().toString(),
+                FakeEndpoints.closedPort().toString(),
                 "--token",
                 "t",
                 "--timeout",

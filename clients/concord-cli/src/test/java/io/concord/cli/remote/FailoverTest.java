@@ -106,7 +106,7 @@ class FailoverTest {
         var asked = cluster(
                 Duration.ofMinutes(5),
                 endpoints.answering(401, UNAUTHORIZED),
-                FakeEndpoints.nobody(),
+                FakeEndpoints.closedPort(),
                 endpoints.answering(401, UNAUTHORIZED));
 
         assertThat(exitCode(() -> asked.send(Request.get("/v1/x")))).isEqualTo(ExitCodes.REFUSED);

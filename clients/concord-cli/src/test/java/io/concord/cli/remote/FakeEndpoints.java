@@ -89,7 +89,7 @@ public final class FakeEndpoints implements AutoCloseable {
     }
 
     /** Returns an address at which nothing listens. A connection occupies the port, so no other test can get it. */
-    public static URI nobody() {
+    public static URI closedPort() {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var occupant = new Socket(socket.getInetAddress(), socket.getLocalPort(), socket.getInetAddress(), 0);
             OCCUPANTS.addAll(List.of(occupant, socket.accept()));

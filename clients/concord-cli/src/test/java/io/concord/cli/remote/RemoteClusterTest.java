@@ -73,7 +73,7 @@ class RemoteClusterTest {
     void the_next_endpoint_is_asked_if_one_is_down_or_has_no_leader() throws IOException {
         var good = answering(200, "{\"a\":1}");
 
-        var answer = cluster(FakeEndpoints.nobody(), answering(503, UNAVAILABLE), good)
+        var answer = cluster(FakeEndpoints.closedPort(), answering(503, UNAVAILABLE), good)
                 .send(Request.get("/v1/x").with("q", "a b&c"));
 
         assertThat(answer.endpoint()).isEqualTo(good);
@@ -145,7 +145,7 @@ class RemoteClusterTest {
 
     @Test
     void the_message_about_an_unreachable_cluster_lists_the_reason_of_each_endpoint() throws IOException {
-        var first = FakeEndpoints.nobody();
+        var first = FakeEndpoints.closedPort();
         var second = answering(503, UNAVAILABLE);
         var cluster = cluster(first, second);
 
@@ -188,7 +188,7 @@ class RemoteClusterTest {
         assertThatThrownBy(() -> cluster.sendOnce(busy, Request.get("/v1/x")))
                 .hasMessage("the cluster has no leader (cluster-not-ready, 503)");
         assertThat(heard).hasSize(1);
-        assertThatThrownBy(() -> cluster.sendOnce(FakeEndpoints.nobody(), Request.get("/v1/x")))
+        assertThatThrownBy(() -> cluster.sendOnce(FakeEndpoints.closedPort(), Request.get("/v1/x")))
                 .hasMessage("no server listens at this address");
         assertThatThrownBy(() -> cluster.sendOnce(URI.create("http://no-such-host.invalid"), Request.get("/v1/x")))
                 .hasMessage("its host name cannot be resolved");
