@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * The daemon threads of one connection: workers for its queue, which never block, a timer, one thread for each subscription, and
- * callback threads. These complete stages, run the code that depends on them, and send and receive, because the JDK's HTTP client
+ * The daemon threads of one connection: workers for its queue, which never block, a timer, one thread for each subscription and
+ * each standing connection, and callback threads. These complete stages, run the code that depends on them, and send and receive, because the JDK's HTTP client
  * waits for DNS.
  */
 final class ClientThreads implements AutoCloseable {
@@ -28,6 +28,7 @@ final class ClientThreads implements AutoCloseable {
 
     private final int connection = CONNECTIONS.incrementAndGet();
     private final ThreadFactory watchers = named("watch");
+    private final ThreadFactory readers = named("reader");
     private final ThreadFactory listeners = named("listener");
     private final ThreadPoolExecutor workers;
     private final ThreadPoolExecutor callbacks;
@@ -101,6 +102,11 @@ final class ClientThreads implements AutoCloseable {
     /** Returns a new thread for one subscription, which the caller starts. */
     Thread watcher(Runnable task) {
         return watchers.newThread(task);
+    }
+
+    /** Returns the factory for the thread of a {@link StandingConnection}. */
+    ThreadFactory readers() {
+        return readers;
     }
 
     /** Returns the factory for the thread of a {@link StateListener}. */

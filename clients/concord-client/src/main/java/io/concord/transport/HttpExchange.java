@@ -129,7 +129,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
         return answer(send(request, timeoutNanos, BoundedBody.PROBLEM_BYTES_MAX), AnswerReader::readOther, endpoint);
     }
 
-    /** Returns the HTTP client, for requests that stay open, such as watches and WebSockets; null after {@link #close}. */
+    /** Returns the HTTP client, for requests that stay open, such as watches; null after {@link #close}. */
     @Nullable HttpClient client() {
         return client;
     }

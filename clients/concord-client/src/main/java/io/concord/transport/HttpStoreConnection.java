@@ -56,7 +56,11 @@ public final class HttpStoreConnection implements StoreConnection {
         http = new HttpExchange(settings.transport(), tls, names, threads);
         standing = settings.standingConnection()
                 ? Optional.of(new StandingExchange(
-                        http, names, environment, settings.transport().connectTimeout()))
+                        http,
+                        names,
+                        environment,
+                        new Handshake(names.proxies(), tls, settings.transport().connectTimeout()),
+                        threads.readers()))
                 : Optional.empty();
         Exchange direct = standing.isPresent() ? standing.get() : http;
         tokens = TokenSource.of(settings.token(), threads.callbacks(), System::nanoTime);

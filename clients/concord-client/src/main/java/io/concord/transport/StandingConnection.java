@@ -6,29 +6,32 @@ import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.ProtocolException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpTimeoutException;
-import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A WebSocket that carries requests to one endpoint, several at once (docs/batch-format.md). It ends for good when it breaks.
- * The futures of the answers complete on the HTTP client's threads, which must not block.
+ * One thread opens it, reads the answers and completes their futures.
  *
- * <p>The WebSocket is the JDK's. An implementation on a plain socket had 0.85 to 1.12 times its throughput, 1.03 on average, which
- * does not pay for 400 lines of protocol.
+ * <p>The JDK's WebSocket client changes threads for each message. With it, a single caller gets 10 to 15 % fewer answers a second.
  */
-final class StandingConnection implements WebSocket.Listener {
+final class StandingConnection {
     /** Seconds without a request after which the connection is idle. Most proxies would close it after a minute. */
     private static final int IDLE_TICKS_MAX = 50;
 
@@ -44,10 +47,9 @@ final class StandingConnection implements WebSocket.Listener {
     private final TransportEnvironment environment;
     private final boolean takesNewTokens;
     private final Map<Long, Request> underWay = new ConcurrentHashMap<>();
-    private final CompletableFuture<WebSocket> opened = new CompletableFuture<>();
 
-    /** The frames of a message that has not arrived completely. Only {@link #onBinary} uses it. */
-    private final ByteArrayOutputStream message = new ByteArrayOutputStream();
+    /** The plain socket below TLS, because closing that one never waits. */
+    private final Socket socket = new Socket(Proxy.NO_PROXY);
 
     /** Ticks since the last message from the server, while it holds requests. */
     private final AtomicInteger quietTicks = new AtomicInteger();
@@ -55,7 +57,7 @@ final class StandingConnection implements WebSocket.Listener {
     private final AtomicInteger idleTicks = new AtomicInteger();
 
     // Changed under the lock of this.
-    private CompletableFuture<WebSocket> written = opened;
+    private volatile @Nullable FrameWriter writer;
     private long requests;
     private volatile Optional<String> token;
     private volatile boolean takesSingleRequests;
@@ -64,6 +66,9 @@ final class StandingConnection implements WebSocket.Listener {
 
     /** The user of a connection. */
     interface Owner {
+        /** Reports that the connection takes requests. */
+        void opened(StandingConnection connection);
+
         /** Reports a long time without a request. The owner must call {@link #leave} or {@link #ping}. */
         void idle(StandingConnection connection);
 
@@ -80,7 +85,7 @@ final class StandingConnection implements WebSocket.Listener {
             long bytesMax,
             boolean isHeld,
             BiFunction<ConnectionAnswer, byte[], Answer> reader,
-            AtomicBoolean maybeSent,
+            FrameWriter.Outgoing message,
             ByteArrayOutputStream body,
             CompletableFuture<Optional<Answer>> answer) {}
 
@@ -132,8 +137,7 @@ final class StandingConnection implements WebSocket.Listener {
             long heldNanos,
             BiFunction<ConnectionAnswer, byte[], Answer> reader) {
         var answer = new CompletableFuture<Optional<Answer>>();
-        var request = new Request(
-                post.answerBytesMax(), heldNanos > 0, reader, new AtomicBoolean(), new ByteArrayOutputStream(), answer);
+        var frames = Objects.requireNonNull(writer, "the connection has not opened");
         long number;
         synchronized (this) {
             if (ended || leaving) {
@@ -147,36 +151,36 @@ final class StandingConnection implements WebSocket.Listener {
                 token = current;
                 newToken = current.orElse("");
             }
-            underWay.put(number, request);
-            var body = ByteBuffer.wrap(post.body());
-            write(request, new ConnectionRequest(number, post.timeoutMillis(), 0, newToken, body).encode());
+            var request =
+                    new ConnectionRequest(number, post.timeoutMillis(), 0, newToken, ByteBuffer.wrap(post.body()));
+            var message = frames.message(Frames.BINARY, request.encode());
+            underWay.put(
+                    number,
+                    new Request(
+                            post.answerBytesMax(),
+                            heldNanos > 0,
+                            reader,
+                            message,
+                            new ByteArrayOutputStream(),
+                            answer));
+            message.queue();
         }
+        frames.flush();
         var timeout = later(post.timeoutNanos() + heldNanos + HttpExchange.GRACE_NANOS, () -> giveUp(number, answer));
         answer.whenComplete((given, never) -> timeout.run());
         return answer;
     }
 
-    /** Adds the frames of a message to those that wait. The JDK writes one at a time, and never blocks. */
-    private void write(Request request, byte[] whole) {
-        for (int at = 0; at < whole.length; at += ConnectionRequest.FRAME_BYTES_MAX) {
-            int end = Math.min(whole.length, at + ConnectionRequest.FRAME_BYTES_MAX);
-            var frame = ByteBuffer.wrap(whole, at, end - at);
-            written = written.thenCompose(socket -> {
-                // In this order, a request that end() takes for unsent is never sent.
-                request.maybeSent().set(true);
-                return ended ? opened : socket.sendBinary(frame, end == whole.length);
-            });
-        }
-        written.whenComplete((socket, failure) -> {
-            if (failure != null) {
-                broke(failure);
-            }
-        });
-    }
-
     /** Keeps the server and proxies from closing a silent connection. */
     void ping() {
-        opened.thenAccept(socket -> socket.sendPing(ByteBuffer.allocate(0)));
+        control(Frames.PING, new byte[0]);
+    }
+
+    private void control(int opcode, byte[] payload) {
+        var frames = writer;
+        if (frames != null && frames.waiting() < UNDER_WAY_MAX) {
+            frames.message(opcode, payload).send();
+        }
     }
 
     /** Refuses further requests, and closes the connection when the others are answered. */
@@ -187,16 +191,24 @@ final class StandingConnection implements WebSocket.Listener {
         endIfUnused();
     }
 
+    /** Returns whether the socket is closed. */
     boolean hasEnded() {
-        return ended;
+        return socket.isClosed();
     }
 
     /** Closes the connection at once. The outcome of requests that may have been sent is unknown. */
     void end(String reason) {
-        end(reason, WebSocket::abort);
+        end(reason, Frames.GOING_AWAY);
+        closeSocket();
     }
 
-    private void end(String reason, Consumer<WebSocket> closing) {
+    /** Sends a Close frame, and gives the server a second to answer it and to close the socket (RFC 6455 §7.1.1). */
+    private void sayGoodbye(String reason, int status) {
+        end(reason, status);
+        later(Liveness.TICK_NANOS, this::closeSocket);
+    }
+
+    private void end(String reason, int status) {
         synchronized (this) {
             if (ended) {
                 return;
@@ -204,67 +216,78 @@ final class StandingConnection implements WebSocket.Listener {
             ended = true;
         }
         LOG.log(Level.DEBUG, () -> "a standing connection has ended: " + reason);
-        opened.thenAccept(closing);
+        var frames = writer;
+        if (frames != null) {
+            frames.close(status);
+        }
         owner.ended(this);
         for (var request : underWay.values()) {
-            var maybeSent = request.maybeSent().get();
+            var maybeSent = request.message().maybeSent();
             request.answer().complete(maybeSent ? Optional.of(new Answer.NotServed(reason, true)) : Optional.empty());
         }
         underWay.clear();
     }
 
-    /** Gives the server a second for the closing handshake (RFC 6455 §7.1.2). */
-    private void sayGoodbye(WebSocket socket) {
-        socket.sendClose(WebSocket.NORMAL_CLOSURE, "");
-        later(Liveness.TICK_NANOS, socket::abort);
+    private void closeSocket() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "the socket of a standing connection could not be closed", e);
+        }
     }
 
     /** After a close, the class loader may be closed, too, and could not load the classes for the message. */
     private void broke(Throwable failure) {
         if (!ended) {
-            environment.callbacks().execute(() -> end(Reasons.of(failure)));
+            end(Reasons.of(failure), failure instanceof ProtocolException ? Frames.PROTOCOL_ERROR : Frames.GOING_AWAY);
+        }
+        closeSocket();
+    }
+
+    /** Opens the connection, and reads answers until it ends. */
+    void run(Handshake handshake, URI endpoint) {
+        var timeout = later(handshake.timeout().toNanos(), () -> end("the handshake got no answer in time"));
+        try {
+            var opened = handshake.open(socket, endpoint, token);
+            timeout.run();
+            takesSingleRequests = opened.takesSingleRequests();
+            writer = new FrameWriter(opened.out(), environment.callbacks(), this::broke);
+            owner.opened(this);
+            tick();
+            var frames = new Frames(new DataInputStream(opened.in()), MESSAGE_BYTES_MAX);
+            while (!socket.isClosed()) {
+                receive(frames.read());
+            }
+        } catch (IOException | RuntimeException e) {
+            broke(e);
+        } finally {
+            timeout.run();
+            end("the thread that reads the connection has failed");
         }
     }
 
-    @Override
-    public void onOpen(WebSocket socket) {
-        takesSingleRequests = socket.getSubprotocol().equals(SingleRequest.SUBPROTOCOL);
-        socket.request(Long.MAX_VALUE);
-        opened.complete(socket);
-        tick();
-    }
-
-    @Override
-    public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer data, boolean last) {
+    private void receive(Frames.Message message) {
         quietTicks.set(0);
-        message.writeBytes(bytesOf(data));
-        if (message.size() > MESSAGE_BYTES_MAX) {
-            end("the endpoint has sent a message of more than " + MESSAGE_BYTES_MAX + " bytes");
-        } else if (last) {
-            var whole = message.toByteArray();
-            message.reset();
-            receive(whole);
+        if (message.opcode() == Frames.BINARY) {
+            receive(message.payload());
+        } else if (message.opcode() == Frames.CLOSE) {
+            var reason = closeReason(ByteBuffer.wrap(message.payload()));
+            sayGoodbye("the server has closed the connection" + reason, Frames.NORMAL_CLOSURE);
+        } else if (message.opcode() == Frames.PING) {
+            control(Frames.PONG, message.payload());
         }
-        return null;
     }
 
-    @Override
-    public @Nullable CompletionStage<?> onPong(WebSocket socket, ByteBuffer data) {
-        quietTicks.set(0);
-        return null;
-    }
-
-    @Override
-    public @Nullable CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
-        end(
-                "the server has closed the connection (" + (code + " " + Escaped.text(reason)).strip() + ")",
-                this::sayGoodbye);
-        return null;
-    }
-
-    @Override
-    public void onError(WebSocket socket, Throwable failure) {
-        broke(failure);
+    private static String closeReason(ByteBuffer payload) {
+        if (payload.remaining() < Character.BYTES) {
+            return "";
+        }
+        int code = payload.getChar();
+        return " ("
+                + (code + " "
+                                + Escaped.text(
+                                        StandardCharsets.UTF_8.decode(payload).toString()))
+                        .strip() + ")";
     }
 
     private static byte[] bytesOf(ByteBuffer data) {
@@ -285,6 +308,7 @@ final class StandingConnection implements WebSocket.Listener {
         if (request == null) {
             return;
         }
+        request.message().wasRead();
         var body = request.body();
         body.writeBytes(bytesOf(part.body()));
         long bytesMax = BoundedBody.limit(part.status(), request.bytesMax());
@@ -311,7 +335,7 @@ final class StandingConnection implements WebSocket.Listener {
 
     private void endIfUnused() {
         if (leaving && underWay.isEmpty()) {
-            end("the client has closed the connection", this::sayGoodbye);
+            sayGoodbye("the client has closed the connection", Frames.NORMAL_CLOSURE);
         }
     }
 

@@ -1,18 +1,15 @@
 package io.concord.transport;
 
-import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchRequest;
-import io.concord.core.protocol.batch.SingleRequest;
-import java.lang.System.Logger.Level;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * connection to a host name gets a token only in its handshake: later, DNS may give another address.
  */
 final class StandingExchange implements Exchange, AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(StandingExchange.class.getName());
     private static final long REST_NANOS_FIRST = TimeUnit.SECONDS.toNanos(1);
     private static final long REST_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
     private final HttpExchange http;
     private final HostNames names;
     private final TransportEnvironment environment;
-    private final Duration connectTimeout;
+    private final Handshake handshake;
+    private final ThreadFactory readers;
     private final Backoff rests;
     private final Map<URI, Line> lines = new ConcurrentHashMap<>();
 
@@ -42,11 +39,17 @@ final class StandingExchange implements Exchange, AutoCloseable {
 
     private volatile boolean closed;
 
-    StandingExchange(HttpExchange http, HostNames names, TransportEnvironment environment, Duration connectTimeout) {
+    StandingExchange(
+            HttpExchange http,
+            HostNames names,
+            TransportEnvironment environment,
+            Handshake handshake,
+            ThreadFactory readers) {
         this.http = http;
         this.names = names;
         this.environment = environment;
-        this.connectTimeout = connectTimeout;
+        this.handshake = handshake;
+        this.readers = readers;
         this.rests = new Backoff(REST_NANOS_FIRST, REST_NANOS_MAX, environment.random());
     }
 
@@ -216,7 +219,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
         CompletableFuture<Answer> openAfter(CompletableFuture<Answer> byHttp, Optional<String> token) {
             return byHttp.thenApply(answer -> {
                 if (answer.isServing()) {
-                    next(token).ifPresent(next -> open(next, token));
+                    next(token).ifPresent(this::open);
                 }
                 return answer;
             });
@@ -240,38 +243,25 @@ final class StandingExchange implements Exchange, AutoCloseable {
                     || environment.nanoTime().getAsLong() - restsUntilNanos < 0) {
                 return Optional.empty();
             }
-            opening = new StandingConnection(this, environment, token, isSecure() || !names.dependsOnDns(endpoint));
+            opening = new StandingConnection(
+                    this, environment, token, Handshake.isSecure(endpoint) || !names.dependsOnDns(endpoint));
             return Optional.of(opening);
         }
 
-        private void open(StandingConnection next, Optional<String> token) {
-            var client = http.client();
-            if (client == null) {
-                return;
+        private void open(StandingConnection next) {
+            try {
+                readers.newThread(() -> next.run(handshake, endpoint)).start();
+            } catch (OutOfMemoryError noThread) {
+                next.end("the system has no thread left");
             }
-            var builder =
-                    client.newWebSocketBuilder().connectTimeout(connectTimeout).subprotocols(SingleRequest.SUBPROTOCOL);
-            token.ifPresent(given -> builder.header("Authorization", "Bearer " + given));
-            var uri = URI.create((isSecure() ? "wss://" : "ws://") + endpoint.getRawAuthority() + Routes.CONNECTION);
-            builder.buildAsync(uri, next).whenComplete((socket, failure) -> {
-                if (failure == null) {
-                    opened(next);
-                } else if (!closed) {
-                    LOG.log(Level.DEBUG, () -> "requests to " + endpoint + " go by HTTP: " + Reasons.of(failure));
-                    drop(next, true);
-                }
-            });
         }
 
-        private synchronized void opened(StandingConnection next) {
+        @Override
+        public synchronized void opened(StandingConnection next) {
             if (opening == next) {
                 opening = null;
                 connection = next;
             }
-        }
-
-        private boolean isSecure() {
-            return endpoint.getScheme().equals("https");
         }
     }
 }

@@ -157,7 +157,8 @@ class DnsOutageTest {
             this.server = server;
             this.endpoint =
                     URI.create(server.address().endpoints().get(0).toString().replace("127.0.0.1", "localhost"));
-            this.exchange = new StandingExchange(http, names, environment, LIMIT);
+            this.exchange = new StandingExchange(
+                    http, names, environment, new Handshake(names.proxies(), tls, LIMIT), threads.readers());
             List.of(server, http, exchange).forEach(open::push);
         }
 
