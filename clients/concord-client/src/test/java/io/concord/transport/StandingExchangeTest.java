@@ -13,13 +13,17 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
+import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.core.protocol.batch.SingleRequest;
 import io.concord.jcache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.TlsSettings;
 import io.concord.settings.TokenOrigin;
+import io.concord.settings.TransportSettings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -176,6 +180,54 @@ class StandingExchangeTest {
 
         assertThat(answer(client, lock())).isEqualTo("\"http\"");
         await().atMost(TIMEOUT).until(() -> server.standing() == 0);
+    }
+
+    @Test
+    void a_connection_that_was_given_up_closes_when_its_last_request_times_out() throws IOException {
+        var server = opened(SocketServer.start(store));
+        var endpoint = server.address().endpoints().get(0);
+        var exchange = connectedExchange(endpoint);
+        server.plan(SocketServer.Plan.STALL, SocketServer.Plan.REFUSE_SERVICE);
+
+        var stalled = post(exchange, endpoint, Duration.ofMillis(200));
+        post(exchange, endpoint, TIMEOUT).join();
+
+        assertThat(stalled).succeedsWithin(TIMEOUT).isInstanceOf(Answer.NotServed.class);
+        await().atMost(TIMEOUT).until(() -> server.goodbyes() == 1);
+    }
+
+    @Test
+    void a_connection_that_was_given_up_closes_with_the_client_although_a_request_waits() throws IOException {
+        var server = opened(SocketServer.start(store));
+        var endpoint = server.address().endpoints().get(0);
+        var exchange = connectedExchange(endpoint);
+        server.plan(SocketServer.Plan.STALL, SocketServer.Plan.REFUSE_SERVICE);
+        var stalled = post(exchange, endpoint, Duration.ofHours(1));
+        post(exchange, endpoint, TIMEOUT).join();
+        assertThat(exchange.hasConnection(endpoint)).isFalse();
+        assertThat(stalled).isNotDone();
+
+        exchange.close();
+
+        assertThat(stalled).succeedsWithin(TIMEOUT).isInstanceOf(Answer.NotServed.class);
+        await().atMost(TIMEOUT).until(() -> server.standing() == 0);
+    }
+
+    /** Returns an exchange without a client around it, so no request is retried. */
+    private StandingExchange connectedExchange(URI endpoint) {
+        var threads = opened(new ClientThreads());
+        var environment = threads.environment(Exceptions::of);
+        var names = new HostNames(Optional.empty(), InetAddress::getByName, environment);
+        var http = opened(new HttpExchange(TransportSettings.STANDARD, Optional.empty(), names, threads));
+        var exchange = opened(new StandingExchange(http, names, environment, TIMEOUT));
+        await().atMost(TIMEOUT)
+                .until(() -> post(exchange, endpoint, TIMEOUT).join().isServing() && exchange.hasConnection(endpoint));
+        return exchange;
+    }
+
+    private static CompletableFuture<Answer> post(StandingExchange exchange, URI endpoint, Duration timeout) {
+        var batch = BatchCodec.encode(new BatchRequest(List.of()));
+        return exchange.post(endpoint, Optional.empty(), new Exchange.Post(batch, timeout.toNanos(), 1_000));
     }
 
     /** The server closes a connection with more than 128 requests. */

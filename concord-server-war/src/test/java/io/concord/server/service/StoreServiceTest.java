@@ -8,6 +8,7 @@ import io.concord.core.access.Identity;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Role;
 import io.concord.core.access.Verb;
+import io.concord.core.command.Administration;
 import io.concord.core.command.Command;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
@@ -21,6 +22,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.RequestId;
 import io.concord.core.model.Token;
+import io.concord.core.model.TokenSelector;
 import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
@@ -307,6 +309,59 @@ class StoreServiceTest {
         var reply = service(changing).write(staff("r-1"), put(1));
 
         assertThat(failure(reply).code()).isEqualTo(ErrorCode.TIMEOUT);
+    }
+
+    @Test
+    void a_write_that_only_newer_rules_allow_is_refused_if_the_newer_view_revokes_its_token() {
+        var behind = new MemoryLog() {
+            @Override
+            public CompletionStage<KeyspaceView> linearizableView(Deadline deadline) {
+                new ChangingLog(this, List.of()).change("k**");
+                revokeBearer(this);
+                return super.linearizableView(deadline);
+            }
+        };
+
+        var reply = service(behind).write(staffWithToken(), put(1));
+
+        assertThat(putsIn(behind)).isZero();
+        assertThat(failure(reply).code()).isEqualTo(ErrorCode.TOKEN_REVOKED);
+    }
+
+    @Test
+    void a_write_is_not_submitted_again_under_new_rules_if_its_token_was_revoked_meanwhile() {
+        var revoking = new MemoryLog() {
+            @Override
+            public CompletionStage<KeyspaceView> linearizableView(Deadline deadline) {
+                revokeBearer(this);
+                return super.linearizableView(deadline);
+            }
+        };
+        var changing = new ChangingLog(revoking, List.of("a**,k**"));
+        changing.change("k**");
+
+        var reply = service(changing).write(staffWithToken(), put(1));
+
+        assertThat(putsIn(revoking)).isOne();
+        assertThat(failure(reply).code()).isEqualTo(ErrorCode.TOKEN_REVOKED);
+    }
+
+    private static WriteContext staffWithToken() {
+        var staff = staff("r-2");
+        var caller = new Caller(staff.caller().identity(), bearer().token(), Optional.empty());
+        return new WriteContext(caller, staff.requestId(), staff.deadline());
+    }
+
+    private static void revokeBearer(MemoryLog log) {
+        var token = TokenSelector.ofId("https://issuer.example", "t-1");
+        var revocation = new Administration.RevokeTokens(token, NOW.toEpochMilli() + 60_000);
+        assertThat(service(log).write(request(Role.ADMIN), revocation)).isCompleted();
+    }
+
+    private static long putsIn(MemoryLog log) {
+        return log.appended().stream()
+                .filter(command -> ((Command.Write) command).operation() instanceof DataOperation.Put)
+                .count();
     }
 
     /** An outcome is repeated only to a caller that still has the permission. */

@@ -3,6 +3,7 @@ package io.concord.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.client.Entry;
 import java.io.IOException;
@@ -141,6 +142,16 @@ class EmbeddedConcordTest {
                 .start()) {
             assertThat(send(store, store.token(), "PUT", "/v1/kv/a", "1234").statusCode())
                     .isEqualTo(413);
+        }
+    }
+
+    @Test
+    void an_initial_entry_above_a_limit_is_refused_and_is_no_failure_of_the_node() {
+        try (var store = EmbeddedConcord.builder()
+                .setting("concord.limits.value-bytes-max", "3")
+                .start()) {
+            assertThatThrownBy(() -> store.put("greeting", "hello"))
+                    .hasMessage("value of 'greeting' is 5 bytes; the limit is 3 (concord.limits.value-bytes-max)");
         }
     }
 

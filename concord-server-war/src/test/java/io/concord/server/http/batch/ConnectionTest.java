@@ -2,6 +2,7 @@ package io.concord.server.http.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.core.model.Author;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
@@ -12,8 +13,13 @@ import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
+import io.concord.core.state.KeyspaceView;
 import io.concord.server.http.audit.RequestLine;
 import io.concord.server.service.Caller;
+import io.concord.server.service.Deadline;
+import io.concord.server.service.MemoryGuard;
+import io.concord.server.service.MemoryLog;
+import io.concord.server.service.StoreService;
 import io.concord.server.service.rate.RateSettings;
 import io.concord.server.token.Proofs;
 import io.concord.server.token.TokenSecret;
@@ -21,12 +27,19 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests and answers on a standing connection, and what ends it. */
 class ConnectionTest {
@@ -122,6 +135,30 @@ class ConnectionTest {
         client.send(request(1, new SingleRequest("POST", "/v1/txn", "", "a", "nightly;7", body).encode()));
 
         assertThat(node.finished()).containsExactly("POST /v1/txn execute lock-lost");
+    }
+
+    /** The next frame waits for the thread that delivers this one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/txn", "/v1/txn/"})
+    void a_forbidden_transaction_blocks_no_thread_while_the_cluster_confirms_the_refusal(String path) {
+        var confirmed = new CompletableFuture<KeyspaceView>();
+        var slow = new MemoryLog() {
+            @Override
+            public CompletionStage<KeyspaceView> linearizableView(Deadline deadline) {
+                return confirmed;
+            }
+        };
+        var store = new StoreService(slow, Clock.systemUTC(), node.store().limits(), new MemoryGuard(() -> 0, () -> 1));
+        node = new EndpointNode(node.config(), slow, store, node.audit(), node.finished());
+        calls = node.connectionCalls(RateSettings.NONE);
+        var client = connect(new Caller(new Author("", "alice"), Set.of()));
+
+        var delivered = CompletableFuture.runAsync(() -> client.send(single("POST", path, "", "a")));
+
+        assertThat(delivered).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(client.parts()).isEmpty();
+        confirmed.complete(slow.localView());
+        assertThat(client.parts()).extracting(ConnectionAnswer::status).containsExactly(403);
     }
 
     private static ConnectionRequest single(String method, String path, String query, String id) {
