@@ -5,7 +5,7 @@ import io.concord.client.internal.call.Json;
 import io.concord.client.internal.call.TimeToLive;
 import java.util.List;
 
-/** Lends the package-private members of this package to the implementation. */
+/** Gives the implementation access to the package-private members of this package. */
 final class PackageAccess implements ApiAccess {
     @Override
     public <V> Entry<V> entry(io.concord.core.model.Entry stored, Codec<V> codec) {

@@ -1,8 +1,8 @@
 package io.concord.spi;
 
 /**
- * Application code that returns the bearer token, as settings and transport know it. Applications implement its subtype {@code
- * TokenSupplier}, which has the contract.
+ * Application code that returns the bearer token. Settings and transport use this type. Applications implement its subtype
+ * {@code TokenSupplier}, which states the contract.
  */
 @FunctionalInterface
 public interface TokenCallback {

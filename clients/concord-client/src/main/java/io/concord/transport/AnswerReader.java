@@ -23,8 +23,8 @@ final class AnswerReader {
     private AnswerReader() {}
 
     /**
-     * Returns whether Concord has carried out a request whose answer can have any type. Proxies and other servers also answer
-     * with a page or a text and status 200, for example to log in. An entry can be a text, too, but then it has a revision.
+     * Returns whether a response is a success from Concord. A proxy or another server may also answer with status 200, for example
+     * with a login page. So a text counts only if it is an event stream, or has a revision as an entry does.
      */
     static boolean isSuccess(HttpResponse.ResponseInfo info) {
         var type = info.headers().firstValue("Content-Type").orElse("");

@@ -53,8 +53,8 @@ final class HostNames {
     }
 
     /**
-     * Returns a future of the caller's own, which completes when the JVM knows the address. Fails with an {@link
-     * UnresolvedAddressException}, like a request.
+     * Returns a new future, which completes when the JVM knows the address. Fails with an {@link UnresolvedAddressException},
+     * like a request.
      */
     CompletableFuture<Void> lookUp(URI endpoint) {
         return lookup(firstHost(endpoint)).found().copy();

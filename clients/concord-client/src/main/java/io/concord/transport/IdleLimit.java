@@ -23,7 +23,7 @@ final class IdleLimit extends FilterInputStream {
     private volatile boolean isReading;
     private volatile boolean isClosed;
 
-    /** @param aside closes the stream, which ends the read that waits */
+    /** @param aside runs the task that closes the stream, which ends the waiting read */
     IdleLimit(InputStream body, Duration limit, Timer timer, Executor aside) {
         super(body);
         this.limit = limit;

@@ -126,7 +126,7 @@ public final class PlainConnection {
             var environment = threads.environment(this::failure);
             var endpoints = new Endpoints(uris, 1, 0, System.nanoTime());
             var failover = new Failover(endpoints, environment, ROUND_NANOS_MAX / uris.size(), ROUND_NANOS_MAX);
-            // No timeout ends an attempt from outside: only its own end tells whether the request was sent.
+            // Requests gets no timeout, because only the attempt's own result shows whether the request was sent.
             var requests = new Requests(failover, TokenSource.constant(token), this, environment, FOREVER_NANOS);
             var served = requests.send(request);
             try {
@@ -162,7 +162,7 @@ public final class PlainConnection {
             return hasTime;
         }
 
-        /** If an endpoint has answered, for example that it has no leader, the last one leaves time for another round. */
+        /** Returns the time for one attempt. After an error such as "no leader", it reserves time for another round. */
         private long shareNanos(int place, long pauseNanos) {
             int parts = uris.size() - place + (place > 0 && anyAnswered ? 1 : 0);
             return (endNanos - System.nanoTime() - pauseNanos) / parts;
@@ -178,7 +178,7 @@ public final class PlainConnection {
             isFirstRound = isFirstRound && next > 0;
             var builder = HttpExchange.request(endpoint, request, token);
             if (!body.isStreamed()) {
-                // This limit tells whether there was a connection. From JDK 26 on, it also applies to the body.
+                // The JDK's timeout reports whether it had connected. From JDK 26 on, it also applies to the body.
                 builder.timeout(Duration.ofNanos(limitNanos));
             }
             var error = new CompletableFuture<ErrorAnswer>();

@@ -187,7 +187,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
             drop(ended, true);
         }
 
-        /** Stops using a connection if DNS answers, and completes with whether it has. */
+        /** Stops using a connection if DNS answers. Completes with true if the connection is out of use. */
         private CompletableFuture<Boolean> giveUp(StandingConnection used, boolean hasFailed) {
             if (connection != used) {
                 return CompletableFuture.completedFuture(true);

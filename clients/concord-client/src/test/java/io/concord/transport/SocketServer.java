@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node that serves a store by HTTP and over standing connections, on one port as a real one. It answers each request for a lock
- * with the way on which the request came. It also acts as a proxy that leads to itself.
+ * with the way on which the request came. It also acts as an HTTP proxy for itself.
  */
 final class SocketServer implements AutoCloseable {
     private static final int BINARY = 2;

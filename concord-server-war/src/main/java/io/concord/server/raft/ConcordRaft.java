@@ -117,7 +117,7 @@ public final class ConcordRaft extends RAFT {
         return this;
     }
 
-    /** Starts a member without a node around it, as soon as the channel and the state machine are both there. */
+    /** Starts a member outside a Concord node, once the protocol has started and the state machine is set. */
     private void openOwnStorage() {
         if (link != null || !started || state_machine == null) {
             return;
@@ -176,7 +176,7 @@ public final class ConcordRaft extends RAFT {
         }
     }
 
-    /** Takes a message if it belongs to this protocol. Without a state machine it is lost. */
+    /** Takes a message if it belongs to this protocol. Drops it if the member is not open yet. */
     private boolean received(Message message) {
         var isOwn = message.getHeader(id) != null || PeerChannel.carries(message);
         var opened = link;

@@ -17,7 +17,7 @@ final class BatchOutcomes {
     /** Returns the outcome of a write for its client. */
     static Outcome of(Outcome outcome) {
         if (outcome instanceof DataOutcome.Executed executed) {
-            // The last step has read the entry for get-and-touch.
+            // Get-and-touch is a transaction, and its last step reads the entry.
             return executed.outcomes().get(executed.outcomes().size() - 1);
         }
         if (outcome instanceof Refusal.StepRefused refused) {

@@ -95,8 +95,8 @@ public final class BatchService {
     }
 
     /**
-     * Refuses a time far in the future: once the state has forgotten such a request, it would take new writes of all clients for
-     * forgotten ones, too.
+     * Refuses a time far in the future. After forgetting such a request, the state machine would treat new writes of all clients
+     * as forgotten, too.
      */
     private long firstMillis(BatchOperation.Write write) {
         long stamp = store.stampMillis();

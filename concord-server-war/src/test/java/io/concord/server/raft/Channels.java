@@ -65,7 +65,7 @@ final class Channels<B> implements AutoCloseable {
         return member;
     }
 
-    /** Ends a member without a word to the others. */
+    /** Stops a member without notifying the others. */
     void kill(Member<B> member) throws Exception {
         running.remove(member.raft().raftId());
         Util.shutdown(member.channel());

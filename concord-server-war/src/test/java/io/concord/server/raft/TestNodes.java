@@ -76,7 +76,7 @@ public final class TestNodes {
         };
     }
 
-    /** Returns the way to a leader that answers commands like this. It takes no queries. */
+    /** Returns a fake leader that answers commands with this function. It takes no queries. */
     public static Settable leader(Function<byte[], CompletableFuture<byte[]>> answers) {
         return new Settable() {
             @Override

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLContext;
 
 /** HTTP servers that replace nodes in tests. They use loopback and free ports. */
 public final class FakeEndpoints implements AutoCloseable {
-    // Justification: the ports belong to the process, so does their list.
+    // Justification: ports belong to the process, so their list is static.
     private static final List<Socket> OCCUPANTS = new CopyOnWriteArrayList<>();
 
     private final List<HttpServer> servers = new ArrayList<>();

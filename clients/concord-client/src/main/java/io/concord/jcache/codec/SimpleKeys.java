@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Handles keys that are made of the arguments of a method: Spring's {@code SimpleKey}, and that of the reference implementation
  * of the JSR-107 annotations. Uses reflection, because the client depends on neither.
  *
- * <p>A {@code SimpleKey} is serialized if that has one form, so entries of older releases are found. Otherwise it is written
- * argument by argument.
+ * <p>A {@code SimpleKey} is serialized if equal keys always serialize to the same bytes, so entries of older releases are
+ * found. Otherwise it is written argument by argument.
  */
 final class SimpleKeys {
     static final String CLASS = "org.springframework.cache.interceptor.SimpleKey";

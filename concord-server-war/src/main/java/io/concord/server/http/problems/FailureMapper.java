@@ -37,7 +37,7 @@ public class FailureMapper implements ExceptionMapper<Throwable> {
     @Override
     public Response toResponse(Throwable thrown) {
         var problem = problem(unwrapped(thrown));
-        // A forbidden write has no outcome, however late its permission is checked.
+        // A forbidden write has no outcome to look up, so its answer names no request id.
         var requestId = problem.code() == ErrorCode.FORBIDDEN ? null : RequestContext.requestId(request);
         var response = problem.toResponse(requestId);
         return allowed(thrown)

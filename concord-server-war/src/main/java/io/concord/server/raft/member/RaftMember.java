@@ -50,7 +50,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
     /** Few jobs wait, because snapshots and digests each start a job only after their previous one. */
     private static final int BACKGROUND_JOBS_MAX = 64;
 
-    /** After a longer wait, as in a paused process, the caller of a change may have given up and done something else. */
+    /** A change that waits longer, as in a paused process, is refused, because its caller may have given up. */
     private static final long CHANGE_WAIT_MILLIS_MAX = 1_000;
 
     /** A change of the membership or the format level. */
@@ -120,7 +120,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
     }
 
     public void start() {
-        // Later the system may have no thread left, and that must not stop the member.
+        // Start the threads now: if the system runs out of threads later, the member must keep running.
         background.prestartAllCoreThreads();
         thread.start(replica);
     }
@@ -279,7 +279,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
         leadershipListeners.forEach(listener -> listener.accept(status));
     }
 
-    // The options are a marker: equals cannot tell them from others.
+    // Justification: the options are a marker, and equals cannot distinguish them from other options.
     @SuppressWarnings("ReferenceEquality")
     private CompletableFuture<byte @Nullable []> answer(Attempt attempt, @Nullable Options options) {
         if (attempt instanceof Attempt.Applied done) {

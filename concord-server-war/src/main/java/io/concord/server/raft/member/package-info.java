@@ -1,6 +1,6 @@
 /**
- * One member at work: the replica on its thread, behind the interfaces of JGroups-raft. It knows neither the store nor the
- * channel, so it runs any state machine.
+ * Runs a replica on its own thread, behind the interfaces of JGroups-raft. It depends on neither the store nor the channel, so
+ * it runs any state machine.
  */
 @NullMarked
 package io.concord.server.raft.member;

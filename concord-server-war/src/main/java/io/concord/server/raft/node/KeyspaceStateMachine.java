@@ -56,7 +56,7 @@ final class KeyspaceStateMachine implements TimedStateMachine {
         return answers ? replies.answer(reply, formatLevel) : null;
     }
 
-    /** Returns the owner of this machine's answers. */
+    /** Returns the converter between replies and the answers of {@code apply}. */
     Replies replies() {
         return replies;
     }

@@ -126,7 +126,7 @@ final class RaftControl implements ClusterControl {
         }
         try {
             var result = change.call();
-            // A change that has not begun by then never does.
+            // A change that has not begun by the deadline is dropped.
             expire(result, deadline, "the change is not committed yet; check the members before you retry");
             return answered(result.thenAccept(done -> {}));
         } catch (Exception e) {

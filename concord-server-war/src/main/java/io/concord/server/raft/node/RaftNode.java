@@ -359,7 +359,7 @@ public final class RaftNode implements AutoCloseable {
                 status.leader() == null ? "not known" : status.leader());
     }
 
-    /** Passes the news of the member to the parts of the node. */
+    /** Passes the events of the member to the parts of the node. */
     private final class Observer implements MemberObserver {
         private final LongConsumer commitNanos;
 

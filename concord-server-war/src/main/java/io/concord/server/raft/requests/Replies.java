@@ -23,7 +23,7 @@ public final class Replies {
 
     private final FormatVersions versions;
 
-    /** By the identity of the array. A reply goes when its caller has taken it or has given up. */
+    /** Large replies, by the identity of their empty array. A reply is removed when its caller takes it or drops the array. */
     private final Map<byte[], Kept> kept = Collections.synchronizedMap(new WeakHashMap<>());
 
     public Replies(FormatVersions versions) {
@@ -41,7 +41,7 @@ public final class Replies {
         return answer;
     }
 
-    /** Returns an answer in the form for another member. */
+    /** Returns an answer that contains its whole reply, so that it can be sent to another member. */
     public byte[] portable(byte[] answer) {
         if (answer.length > 0) {
             return answer;

@@ -1,7 +1,6 @@
 /**
- * The way of writes and linearizable reads through the cluster, and the clocks that decide about them. It uses the {@code Settable} of
- * JGroups-raft, and no channel. A member
- * is public only if {@code node} creates or drives it.
+ * Sends writes and linearizable reads through the {@code Settable} of JGroups-raft, and keeps the clocks that they need. A class
+ * or method is public only if {@code node} creates or calls it.
  */
 @NullMarked
 package io.concord.server.raft.requests;

@@ -33,8 +33,8 @@ import java.util.concurrent.CompletionStage;
  * Acquires, keeps and releases locks, semaphores and elections on behalf of a caller.
  *
  * <p>The key of a caller's entry is derived from the request id, so a retry finds it even after the cluster has forgotten the
- * request. The entry has a time to live, because a lease would cost a second commit. That time includes the wait: if a holder
- * fails that waited less, the lock stays that much longer.
+ * request. The entry has a time to live, because a lease would cost a second commit. That time includes the maximum wait. If a
+ * holder gets the lock early and then crashes, the lock expires later by the unused waiting time.
  */
 public final class LockService {
     private final StoreService store;

@@ -29,8 +29,8 @@ public interface TimedStateMachine extends StateMachine {
     Frozen freeze(int formatLevel);
 
     /**
-     * Returns an answer of {@link #apply} in the form for another member. So {@code apply} may leave a large answer uncopied. Any
-     * thread may call this.
+     * Converts an answer of {@link #apply} to bytes that can be sent to another member. This lets {@code apply} return a
+     * placeholder for a large answer. Any thread may call this.
      */
     default byte[] portable(byte[] answer) {
         return answer;

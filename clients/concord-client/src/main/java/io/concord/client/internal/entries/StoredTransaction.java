@@ -169,7 +169,7 @@ public final class StoredTransaction implements Transaction {
         });
     }
 
-    /** Commits with this id, so that the cluster carries out equal transactions once. Returns the answer. */
+    /** Commits with this request id. The cluster carries out a transaction once for each id. Returns the answer. */
     public CompletableFuture<Json> send(String requestId) {
         if (committed) {
             throw new IllegalStateException("the transaction was committed before; begin a new one");

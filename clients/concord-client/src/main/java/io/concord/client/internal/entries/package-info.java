@@ -1,5 +1,6 @@
 /**
- * Entries, transactions and watches. Single operations go in batches; lists and transactions are requests of their own.
+ * Entries, transactions and watches. Single operations and short lists go in batches; long lists and transactions are
+ * requests of their own.
  */
 @NullMarked
 package io.concord.client.internal.entries;

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases, requests for locks and candidates of one client. It passes news between them, and ends them in the right order.
+ * The leases, requests for locks and candidates of one client. It passes events between them, and ends them in the right order.
  *
  * <p>By default all locks of a client share one lease. Many locks then cost one renewal, but they are all lost together.
  */

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  * its place. So the caller adds a shared one, which counts as granted once no other writer is before it. The caller then releases the
  * first entry.
  *
- * <p>While a writer waits between the two entries, the caller keeps out all readers, and polls.
+ * <p>While another writer is queued between the two entries, the caller keeps the first entry and polls. That blocks all readers.
  */
 final class Downgrade extends RemoteQueue {
     private static final String SHARED = "shared";

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Phases never go back. In the last three, the request removes its entry from the cluster as soon as the application has {@link
  * #stopped}. One call to the cluster counts at a time; it has a number, and the answers to earlier calls are ignored.
  *
- * <p>The cluster adds the time to wait to a lock's own time to live, so a second request shortens it after the grant. Such a lock
- * learns only from {@code extend} that another client has released it.
+ * <p>For a lock without a lease, the cluster adds the waiting time to the time to live. So a second request shortens the time to
+ * live after the grant. If another client releases such a lock, its holder finds that out only in {@code extend}.
  */
 final class LockState {
     private static final Duration LEASED_WAIT_MAX = Duration.ofDays(1);
