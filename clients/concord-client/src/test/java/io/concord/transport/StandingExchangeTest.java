@@ -219,7 +219,8 @@ class StandingExchangeTest {
         var environment = threads.environment(Exceptions::of);
         var names = new HostNames(Optional.empty(), InetAddress::getByName, environment);
         var http = opened(new HttpExchange(TransportSettings.STANDARD, Optional.empty(), names, threads));
-        var exchange = opened(new StandingExchange(http, names, environment, TIMEOUT));
+        var handshake = new Handshake(names.proxies(), Optional.empty(), TIMEOUT);
+        var exchange = opened(new StandingExchange(http, names, environment, handshake, threads.readers()));
         await().atMost(TIMEOUT)
                 .until(() -> post(exchange, endpoint, TIMEOUT).join().isServing() && exchange.hasConnection(endpoint));
         return exchange;
