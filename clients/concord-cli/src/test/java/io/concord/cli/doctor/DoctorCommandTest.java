@@ -137,7 +137,8 @@ class DoctorCommandTest {
                         FakeEndpoints.closedPort().toString())))
                 .isEqualTo(ExitCodes.UNAVAILABLE);
         assertThat(run(List.of(refusing))).isEqualTo(ExitCodes.REFUSED);
-        assertThat(run(List.of(refusing, FakeEndpoints.closedPort().toString()))).isEqualTo(ExitCodes.UNAVAILABLE);
+        assertThat(run(List.of(refusing, FakeEndpoints.closedPort().toString())))
+                .isEqualTo(ExitCodes.UNAVAILABLE);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString())
                 .contains(
