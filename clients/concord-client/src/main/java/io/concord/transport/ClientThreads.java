@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * The daemon threads of one connection: workers for its queue, which never block, a timer, one thread for each subscription and
- * each standing connection, and callback threads. These complete stages, run the code that depends on them, and send and receive, because the JDK's HTTP client
- * waits for DNS.
+ * The daemon threads of one connection. Workers serve its queue and never block. Each subscription and each standing connection
+ * has a thread, and there is one timer. Callback threads complete stages and run the code that depends on them. They also send
+ * and receive, because the JDK's HTTP client waits for DNS.
  */
 final class ClientThreads implements AutoCloseable {
     static final String NAME_PREFIX = "concord-client-";

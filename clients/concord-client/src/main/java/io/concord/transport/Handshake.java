@@ -60,9 +60,9 @@ final class Handshake {
     }
 
     /**
-     * Connects a socket and opens a WebSocket on it. Blocks until the socket is closed, at the longest.
+     * Connects a socket and opens a WebSocket on it. Blocks without a time limit; closing the socket ends the wait.
      *
-     * @param token must be valid in a header, which an HTTP request with it has shown
+     * @param token must be a valid header value; an earlier HTTP request has checked that
      */
     Opened open(Socket socket, URI endpoint, Optional<String> token) throws IOException {
         connect(socket, endpoint);

@@ -126,7 +126,7 @@ public final class PlainConnection {
             var environment = threads.environment(this::failure);
             var endpoints = new Endpoints(uris, 1, 0, System.nanoTime());
             var failover = new Failover(endpoints, environment, ROUND_NANOS_MAX / uris.size(), ROUND_NANOS_MAX);
-            // Requests gets no timeout, because only the attempt's own result shows whether the request was sent.
+            // No timeout here: only the attempt's own result shows whether the request was sent.
             var requests = new Requests(failover, TokenSource.constant(token), this, environment, FOREVER_NANOS);
             var served = requests.send(request);
             try {

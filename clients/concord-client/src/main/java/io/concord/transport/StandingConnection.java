@@ -56,8 +56,10 @@ final class StandingConnection {
 
     private final AtomicInteger idleTicks = new AtomicInteger();
 
-    // Changed under the lock of this.
+    /** Null until the handshake is done. */
     private volatile @Nullable FrameWriter writer;
+
+    // Changed under the lock of this.
     private long requests;
     private volatile Optional<String> token;
     private volatile boolean takesSingleRequests;
@@ -283,11 +285,8 @@ final class StandingConnection {
             return "";
         }
         int code = payload.getChar();
-        return " ("
-                + (code + " "
-                                + Escaped.text(
-                                        StandardCharsets.UTF_8.decode(payload).toString()))
-                        .strip() + ")";
+        var reason = Escaped.text(StandardCharsets.UTF_8.decode(payload).toString());
+        return " (" + (code + " " + reason).strip() + ")";
     }
 
     private static byte[] bytesOf(ByteBuffer data) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +14,13 @@ import org.junit.jupiter.api.Test;
 class FrameWriterTest {
     private static final int HEAD_BYTES = 8;
 
+    /** Two bytes of head, the mask and the status. */
+    private static final int CLOSE_FRAME_BYTES = 8;
+
     private final List<Integer> written = new ArrayList<>();
     private final List<IOException> failures = new ArrayList<>();
     private final ArrayDeque<Runnable> aside = new ArrayDeque<>();
+    private ByteBuffer last = ByteBuffer.allocate(0);
     private boolean isBroken;
     private final FrameWriter writer = new FrameWriter(new Recording(), aside::add, failures::add);
 
@@ -53,10 +58,9 @@ class FrameWriterTest {
         var late = send(200);
         aside.remove().run();
 
-        assertThat(written)
-                .as("the first message, and the Close frame")
-                .hasSize(2)
-                .startsWith(200);
+        assertThat(written).containsExactly(200, CLOSE_FRAME_BYTES - HEAD_BYTES);
+        assertThat(last.get(0)).isEqualTo((byte) (0x80 | Frames.CLOSE));
+        assertThat(last.getChar(2) ^ last.getChar(6)).as("the unmasked status").isEqualTo(1000);
         assertThat(List.of(small.maybeSent(), large.maybeSent(), late.maybeSent()))
                 .containsExactly(true, false, false);
     }
@@ -94,6 +98,7 @@ class FrameWriterTest {
                 throw new IOException("Broken pipe");
             }
             written.add(length - HEAD_BYTES);
+            last = ByteBuffer.wrap(bytes, offset, length).slice();
         }
     }
 }

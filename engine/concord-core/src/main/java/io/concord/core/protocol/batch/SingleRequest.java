@@ -49,17 +49,9 @@ public record SingleRequest(String method, String path, String query, String req
 
     /** Returns whether requests with this path can go over a standing connection. */
     public static boolean isSupported(String path) {
-        return isTransaction(path)
+        return path.equals(Routes.TRANSACTIONS)
                 || Stream.of(Routes.LOCK, Routes.SEMAPHORE)
                         .anyMatch(route -> path.startsWith(route.substring(0, route.indexOf('{'))));
-    }
-
-    private static boolean isTransaction(String path) {
-        return path.equals(Routes.TRANSACTIONS);
-    }
-
-    public boolean isTransaction() {
-        return isTransaction(path);
     }
 
     public byte[] encode() {
