@@ -135,6 +135,8 @@
             </goals>
             <configuration>
               <classifier>thin</classifier>
+              <!-- Scripts that take the first jar in 'target' must get the one that works alone. -->
+              <outputDirectory>${project.build.directory}/thin</outputDirectory>
               <classesDirectory>${thin.classes}</classesDirectory>
               <archive combine.self="override"/>
             </configuration>

@@ -44,7 +44,8 @@ class ClientJarIT {
             requireNonNull(System.getProperty("concord.home"), "concord.home"),
             "it-tests/src/test/java/io/concord/it/JarApplication.java");
     private static final Path OF_CLIENT = SOURCE.resolveSibling("ModularApplication.java");
-    private static final Path THIN = Path.of(JAR.toString().replaceFirst("\\.jar$", "-thin.jar"));
+    private static final Path THIN =
+            JAR.resolveSibling("thin").resolve(JAR.getFileName().toString().replaceFirst("\\.jar$", "-thin.jar"));
     private static final String POM = "META-INF/maven/io.concord/concord-jcache-client/pom.xml";
     private static final String OF_APPLICATIONS =
             "/project/dependencies/dependency[not(scope) or scope='compile' or scope='runtime']/artifactId";
