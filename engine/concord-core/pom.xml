@@ -44,7 +44,7 @@
               <!-- Creates the jar even if tests are skipped, because other modules depend on it. -->
               <skip>false</skip>
               <includes>
-                <include>io/concord/core/history/**</include>
+                <include>io/concord/core/linearizability/**</include>
                 <include>io/concord/core/Seed*</include>
                 <include>META-INF/services/**</include>
                 <include>junit-platform.properties</include>

@@ -4053,7 +4053,7 @@ components:
           examples:
             lock-held: { $ref: '#/components/examples/lock-held' }
     Compacted:
-      description: The history no longer contains the revision
+      description: The store no longer has the revision
       headers:
         Cache-Control: { $ref: '#/components/headers/Cache-Control' }
       content:
@@ -4275,7 +4275,7 @@ components:
         status: 410
         code: compacted
         effect: refused
-        detail: "the changes since revision 7 are no longer in the history, which begins at revision 1000; read the data again and watch from the revision after that answer's"
+        detail: "the changes since revision 7 are no longer in the recent commits, which begin at revision 1000; read the data again and watch from the revision after that answer's"
         oldestRevision: 1000
     precondition-failed:
       value:

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  * alternates. The result is the median of the pairs' ratios; the distance of its quartiles shows how precise it is.
  *
  * <p>The sinks discard all events at no cost. The benchmark measures how the server finds the watchers of a commit, wakes them
- * and reads the history.
+ * and reads the recent commits.
  */
 public final class WatchBenchmark {
     private static final int WATCHERS = 1_000;

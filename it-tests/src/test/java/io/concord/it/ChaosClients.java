@@ -2,9 +2,9 @@ package io.concord.it;
 
 import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
-import io.concord.core.history.Action;
-import io.concord.core.history.History;
-import io.concord.core.history.Result;
+import io.concord.core.linearizability.Action;
+import io.concord.core.linearizability.History;
+import io.concord.core.linearizability.Result;
 import io.concord.core.model.Precondition;
 import io.concord.it.cache.Pace;
 import java.net.URI;

@@ -2,8 +2,8 @@ package io.concord.it;
 
 import io.concord.core.command.Command;
 import io.concord.core.command.CommandCodec;
-import io.concord.core.history.Operation;
-import io.concord.core.history.Witness;
+import io.concord.core.linearizability.Operation;
+import io.concord.core.linearizability.Witness;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.operation.Transaction;
 import io.concord.core.state.Keyspace;

@@ -3,9 +3,9 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cli.dev.keys.TokenGroup;
-import io.concord.core.history.Action;
-import io.concord.core.history.History;
-import io.concord.core.history.Result;
+import io.concord.core.linearizability.Action;
+import io.concord.core.linearizability.History;
+import io.concord.core.linearizability.Result;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

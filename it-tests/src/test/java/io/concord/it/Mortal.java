@@ -1,9 +1,9 @@
 package io.concord.it;
 
-import io.concord.core.history.Action;
-import io.concord.core.history.Operation;
-import io.concord.core.history.Result;
-import io.concord.core.history.Witness;
+import io.concord.core.linearizability.Action;
+import io.concord.core.linearizability.Operation;
+import io.concord.core.linearizability.Result;
+import io.concord.core.linearizability.Witness;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.concord.it;
 
-import io.concord.core.history.Action;
-import io.concord.core.history.History;
-import io.concord.core.history.Result;
+import io.concord.core.linearizability.Action;
+import io.concord.core.linearizability.History;
+import io.concord.core.linearizability.Result;
 import io.concord.core.model.Precondition;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;

@@ -53,15 +53,15 @@ public record Fence(String prefix, long token) {
     }
 
     /**
-     * Returns the name of the lock's entry. The history has it for a while after the entry is gone, so that a retry is the same
+     * Returns the name of the lock's entry. The recent commits have it for a while after the entry is gone, so that a retry is the same
      * transaction as the first attempt.
      *
      * @param view contains the revision of the token
      */
     public Optional<EntryName> find(KeyspaceView view) {
-        var history = view.history();
-        if (token >= history.oldestRevision() && token <= view.revision()) {
-            var commit = history.at(token);
+        var recent = view.recentCommits();
+        if (token >= recent.oldestRevision() && token <= view.revision()) {
+            var commit = recent.at(token);
             var event = commit.iterator().next();
             if (commit.size() == 1
                     && event.namespace().equals(Namespace.DEFAULT)
@@ -115,7 +115,7 @@ public record Fence(String prefix, long token) {
         return all;
     }
 
-    /** Returns the failure for a lock that is not even in the history any more. */
+    /** Returns the failure for a lock that is not even in the recent commits any more. */
     private RequestFailure lost(WriteContext context, KeyspaceView view) {
         return view.outcomeOf(context.caller().author(), context.requestId()).isPresent()
                 ? new IndeterminateException(

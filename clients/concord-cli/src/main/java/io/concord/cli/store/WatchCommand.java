@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         description = "Streams changes until Ctrl-C. Reconnects to another node without losing changes.",
         exitCodeList = {
             ExitCodes.OK_TEXT + ": --count commits were printed",
-            ExitCodes.REFUSED_TEXT + ", or its history no longer contains the revision",
+            ExitCodes.REFUSED_TEXT + ", or its recent commits no longer contain the revision",
             "5:no endpoint could continue the watch in time",
             "7:the namespace does not exist"
         })

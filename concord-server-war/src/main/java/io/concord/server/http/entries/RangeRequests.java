@@ -157,10 +157,10 @@ final class RangeRequests {
                 .orElseThrow(() -> new RequestFailure(
                         ErrorCode.COMPACTED,
                         "revision " + revision + " of the cursor is no longer available, the oldest is "
-                                + (view.history().oldestRevision() - 1) + "; start again without the cursor"));
+                                + (view.recentCommits().oldestRevision() - 1) + "; start again without the cursor"));
     }
 
-    /** Returns whether the namespace does not exist. With a cursor it may be gone: the history still has its entries. */
+    /** Returns whether the namespace does not exist. With a cursor it may be gone: the recent commits still have its entries. */
     private static boolean isNamespaceMissing(KeyspaceView view, RangeRequest range) {
         return range.cursor().isEmpty() && view.namespace(range.namespace()).isEmpty();
     }

@@ -124,13 +124,13 @@ public final class Turns implements AutoCloseable {
         });
     }
 
-    /** Returns the queues that have changed since the last look: all, if the history does not reach back that far. */
+    /** Returns the queues that have changed since the last look: all, if the recent commits do not reach back that far. */
     private Set<LockName> changedUntil(KeyspaceView view) {
-        if (seen + 1 < view.history().oldestRevision()) {
+        if (seen + 1 < view.recentCommits().oldestRevision()) {
             return waiting.keySet().stream().map(Waiter::name).collect(Collectors.toCollection(HashSet::new));
         }
         var changed = new HashSet<LockName>();
-        for (var commit : view.history().from(seen + 1)) {
+        for (var commit : view.recentCommits().from(seen + 1)) {
             for (var event : commit) {
                 LockName.of(event.key()).ifPresent(changed::add);
             }

@@ -4,12 +4,12 @@ import java.util.Arrays;
 
 /**
  * The revisions that a watcher has yet to receive. Up to 64 are kept exactly; beyond that, the watcher must search the whole
- * history. The size is fixed, so that adding revisions never waits for the watcher.
+ * recent commits. The size is fixed, so that adding revisions never waits for the watcher.
  */
 final class Backlog {
     static final int EXACT_MAX = 64;
 
-    /** The content of a backlog when it was taken: either the exact revisions, ascending, or the order to search the history. */
+    /** The content of a backlog when it was taken: either the exact revisions, ascending, or the order to search the recent commits. */
     static final class Taken {
         static final Taken NOTHING = new Taken(false, new long[0]);
 
@@ -41,7 +41,7 @@ final class Backlog {
     private final long[] revisions = new long[EXACT_MAX];
     private int count;
 
-    // A new watcher first searches the history from the revision that it asked for.
+    // A new watcher first searches the recent commits from the revision that it asked for.
     private boolean everything = true;
 
     /** Adds revisions in ascending order. The first one may equal the last one added before. */

@@ -3,7 +3,7 @@ package io.concord.server.service.watch;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.server.service.RequestFailure;
 
-/** The history does not reach back to the requested revision. */
+/** The recent commits do not reach back to the requested revision. */
 public final class CompactedException extends RequestFailure {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public final class CompactedException extends RequestFailure {
         super(
                 ErrorCode.COMPACTED,
                 "the changes since revision " + askedRevision
-                        + " are no longer in the history, which begins at revision " + oldestRevision
+                        + " are no longer in the recent commits, which begin at revision " + oldestRevision
                         + "; read the data again and watch from the revision after that answer's");
         this.oldestRevision = oldestRevision;
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum CutReason {
     /** The watcher did not read its events. */
     SLOW,
-    /** The history no longer has the events that the watcher has yet to receive. */
+    /** The recent commits no longer have the events that the watcher has yet to receive. */
     COMPACTED;
 
     public String text() {

@@ -122,8 +122,8 @@ final class Dispatcher implements AutoCloseable {
         if (index.isEmpty() || dispatched >= view.revision()) {
             return 0;
         }
-        if (dispatched + 1 < view.history().oldestRevision()) {
-            // Too far behind to know which watchers are concerned: each searches the history and finds that a part is
+        if (dispatched + 1 < view.recentCommits().oldestRevision()) {
+            // Too far behind to know which watchers are concerned: each searches the recent commits and finds that a part is
             // missing.
             index.forEach(watcher -> {
                 watcher.backlog().addEverything();
@@ -132,7 +132,7 @@ final class Dispatcher implements AutoCloseable {
             dispatched = view.revision();
             return 0;
         }
-        return dispatch(view.history().from(dispatched + 1));
+        return dispatch(view.recentCommits().from(dispatched + 1));
     }
 
     private int dispatch(Iterable<Commit> commits) {

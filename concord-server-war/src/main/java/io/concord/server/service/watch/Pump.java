@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a watcher's commits from the newest history to its connection, in steps of limited size, so that watchers with many
+ * Sends a watcher's commits from the newest view to its connection, in steps of limited size, so that watchers with many
  * events do not delay others.
  */
 final class Pump {
@@ -68,7 +68,7 @@ final class Pump {
             return Result.OVER;
         }
         var step = new Step(view);
-        var result = taken.everything() ? step.searchHistory() : step.sendListed();
+        var result = taken.everything() ? step.searchRecentCommits() : step.sendListed();
         if (result == Result.DONE) {
             taken = Backlog.Taken.NOTHING;
             watcher.advanceTo(dispatchedWhenTaken + 1);
@@ -89,14 +89,14 @@ final class Pump {
             this.view = view;
         }
 
-        Result searchHistory() throws IOException {
+        Result searchRecentCommits() throws IOException {
             if (watcher.next() > view.revision()) {
                 return Result.DONE;
             }
             if (isForgotten(watcher.next())) {
                 return cut();
             }
-            for (var commit : view.history().from(watcher.next())) {
+            for (var commit : view.recentCommits().from(watcher.next())) {
                 if (isEnough()) {
                     return Result.MORE;
                 }
@@ -117,7 +117,7 @@ final class Pump {
                 if (isEnough()) {
                     return Result.MORE;
                 }
-                send(view.history().at(revision));
+                send(view.recentCommits().at(revision));
             }
             return Result.DONE;
         }
@@ -137,7 +137,7 @@ final class Pump {
         }
 
         private boolean isForgotten(long revision) {
-            return revision < view.history().oldestRevision();
+            return revision < view.recentCommits().oldestRevision();
         }
 
         private boolean isEnough() {

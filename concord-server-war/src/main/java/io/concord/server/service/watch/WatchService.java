@@ -101,7 +101,7 @@ public final class WatchService {
             throw RequestFailure.invalid("revision " + revision + " is in the future; the store is at "
                     + view.revision() + ", and a watch can begin at the next revision at the latest");
         }
-        var oldest = view.history().oldestRevision();
+        var oldest = view.recentCommits().oldestRevision();
         if (revision < oldest) {
             throw new CompactedException(revision, oldest);
         }

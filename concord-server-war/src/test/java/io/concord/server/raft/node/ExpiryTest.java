@@ -16,7 +16,7 @@ import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.state.Commit;
-import io.concord.core.state.History;
+import io.concord.core.state.RecentCommits;
 import io.concord.server.service.Caller;
 import io.concord.server.service.MemoryGuard;
 import io.concord.server.service.StoreLimits;
@@ -105,14 +105,14 @@ class ExpiryTest {
 
         var revisions = new HashSet<Long>();
         for (var id : ALL) {
-            var commit = expiryOf("expiring", NodeCluster.view(cluster.node(id)).history());
+            var commit = expiryOf("expiring", NodeCluster.view(cluster.node(id)).recentCommits());
             assertThat(commit.author()).isEqualTo(Author.CONCORD);
             revisions.add(commit.revision());
         }
         assertThat(revisions).hasSize(1);
     }
 
-    private static Commit expiryOf(String key, History history) {
+    private static Commit expiryOf(String key, RecentCommits history) {
         for (var commit : history.from(history.oldestRevision())) {
             for (var event : commit) {
                 if (event instanceof ChangeEvent.EntryExpired && event.key().equals(new Key(key))) {

@@ -99,7 +99,7 @@ final class Store implements ReplicatedLog {
 
     /** Writes until the history no longer has this revision. */
     void forgetRevision(long revision) {
-        while (localView().history().oldestRevision() <= revision) {
+        while (localView().recentCommits().oldestRevision() <= revision) {
             put("filler", "x");
         }
     }

@@ -428,7 +428,7 @@ class WatchHubTest {
 
     private List<Long> revisions(WatchFilter filter) {
         var revisions = new ArrayList<Long>();
-        for (var commit : store.localView().history().from(1)) {
+        for (var commit : store.localView().recentCommits().from(1)) {
             for (var event : commit) {
                 if (filter.matches(event)) {
                     revisions.add(commit.revision());

@@ -88,7 +88,7 @@ class WatchServiceTest {
 
         assertThat(failure.code()).isEqualTo(ErrorCode.COMPACTED);
         assertThat(((CompactedException) failure).oldestRevision())
-                .isEqualTo(store.localView().history().oldestRevision());
+                .isEqualTo(store.localView().recentCommits().oldestRevision());
     }
 
     @Test

@@ -6,11 +6,11 @@ package io.concord.core.state;
  *
  * @param requestsMax maximum number of remembered requests
  * @param requestBytesMax maximum total size of their outcomes; the newest request is remembered whatever its size
- * @param commitsMax maximum number of commits in the history
- * @param historyBytesMax maximum size of the history
+ * @param commitsMax maximum number of recent commits
+ * @param commitBytesMax maximum size of the recent commits
  * @param removalsMax maximum number of deadlines that one command processes; equal deadlines are processed together, even beyond
  *     this limit
  */
-record Bounds(int requestsMax, long requestBytesMax, int commitsMax, long historyBytesMax, int removalsMax) {
+record Bounds(int requestsMax, long requestBytesMax, int commitsMax, long commitBytesMax, int removalsMax) {
     static final Bounds STANDARD = new Bounds(65_536, 32L * 1024 * 1024, 32_768, 32L * 1024 * 1024, 1000);
 }

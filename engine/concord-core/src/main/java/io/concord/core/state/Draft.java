@@ -275,7 +275,7 @@ final class Draft {
                 rules,
                 tokens,
                 requests,
-                history(commits),
+                recentCommits(commits),
                 revision(),
                 clock,
                 timeMillis,
@@ -283,14 +283,14 @@ final class Draft {
     }
 
     /**
-     * Returns the history after the command. A restore empties it, so that watchers that resume from before the restore learn
+     * Returns the recent commits after the command. A restore drops them, so that watchers that resume from before the restore learn
      * that those events are gone.
      */
-    private History history(List<Commit> commits) {
+    private RecentCommits recentCommits(List<Commit> commits) {
         if (restored != null) {
-            return History.startingAt(bounds(), revision() + 1);
+            return RecentCommits.startingAt(bounds(), revision() + 1);
         }
-        return commits.isEmpty() ? before.history() : before.history().with(commits.get(0));
+        return commits.isEmpty() ? before.recentCommits() : before.recentCommits().with(commits.get(0));
     }
 
     /** Returns the commit of all changes; empty if nothing was changed. */

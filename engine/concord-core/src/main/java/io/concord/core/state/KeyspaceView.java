@@ -42,7 +42,7 @@ public final class KeyspaceView {
     private final Rules rules;
     private final Tokens tokens;
     private final RequestMemory requests;
-    private final History history;
+    private final RecentCommits recentCommits;
     private final long revision;
     private final long clockMillis;
     private final long timeMillis;
@@ -55,7 +55,7 @@ public final class KeyspaceView {
             Rules rules,
             Tokens tokens,
             RequestMemory requests,
-            History history,
+            RecentCommits recentCommits,
             long revision,
             long clockMillis,
             long timeMillis,
@@ -66,7 +66,7 @@ public final class KeyspaceView {
         this.rules = rules;
         this.tokens = tokens;
         this.requests = requests;
-        this.history = history;
+        this.recentCommits = recentCommits;
         this.revision = revision;
         this.clockMillis = clockMillis;
         this.timeMillis = timeMillis;
@@ -81,7 +81,7 @@ public final class KeyspaceView {
                 Rules.NONE,
                 Tokens.NONE,
                 RequestMemory.empty(bounds),
-                History.startingAt(bounds, 1),
+                RecentCommits.startingAt(bounds, 1),
                 0,
                 0,
                 0,
@@ -103,10 +103,10 @@ public final class KeyspaceView {
 
     /**
      * Returns the entries of a key range as they were after a revision. Undoes all commits since then, so that older revisions
-     * cost more. Empty if the history does not reach back that far or the revision is in the future.
+     * cost more. Empty if the recent commits do not reach back that far or the revision is in the future.
      */
     public Optional<EntryRange> rangeAt(Namespace namespace, KeyRange keys, long atRevision) {
-        return Optional.ofNullable(history.rewind(namespace, entries(namespace), revision, atRevision))
+        return Optional.ofNullable(recentCommits.rewind(namespace, entries(namespace), revision, atRevision))
                 .map(entries -> EntryRange.of(entries, keys));
     }
 
@@ -204,8 +204,8 @@ public final class KeyspaceView {
     }
 
     /** Returns the newest commits. */
-    public History history() {
-        return history;
+    public RecentCommits recentCommits() {
+        return recentCommits;
     }
 
     /** Returns the revision of the store, which each commit raises. 0 is the empty store. */
@@ -246,7 +246,7 @@ public final class KeyspaceView {
     }
 
     /**
-     * Returns the approximate memory of entries and leases in bytes, including those of a restore in progress. The history and
+     * Returns the approximate memory of entries and leases in bytes, including those of a restore in progress. The recent commits and
      * the remembered requests are not included: they are bounded, and deleting entries does not make them smaller.
      */
     public long memoryBytes() {
@@ -329,7 +329,7 @@ public final class KeyspaceView {
                 rules,
                 tokens,
                 requests,
-                history,
+                recentCommits,
                 revision,
                 laterClockMillis,
                 timeMillis,

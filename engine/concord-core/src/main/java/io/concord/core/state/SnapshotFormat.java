@@ -23,7 +23,7 @@ import java.nio.charset.StandardCharsets;
  * 8 bytes  magic: CNCDSNAP
  * u8       format version: 4
  * frame    header: i64 revision, i64 clock ms, i64 time ms, i64 forgotten up to ms (-1 none), i64 last lease id,
- *            i64 oldest revision of the history, i32 requests, i32 leases, i32 namespaces, i32 commits,
+ *            i64 oldest revision of the recent commits, i32 requests, i32 leases, i32 namespaces, i32 commits,
  *            i64 last revocation id, i32 revocations, i64 revision of the rules, i32 rules, i32 tokens,
  *            i32 signing keys
  * frame    for each remembered request, in the order in which they were decided:
@@ -93,11 +93,11 @@ final class SnapshotFormat {
                     view.timeMillis(),
                     view.requestHorizonMillis(),
                     view.allLeases().lastId(),
-                    view.history().oldestRevision(),
+                    view.recentCommits().oldestRevision(),
                     view.requests().size(),
                     view.allLeases().size(),
                     view.contents().spaces().size(),
-                    view.history().size(),
+                    view.recentCommits().size(),
                     view.allRevocations().lastId(),
                     view.allRevocations().size(),
                     view.rules().revision(),

@@ -59,7 +59,7 @@ final class SnapshotReader {
         var rules = readRules(header);
         var tokens = readTokens(header);
         var contents = readContents(header, leases);
-        var history = readHistory(header);
+        var recentCommits = readRecentCommits(header);
         var restores = readRestores();
         readTrailer();
         return new KeyspaceView(
@@ -69,7 +69,7 @@ final class SnapshotReader {
                 rules,
                 tokens,
                 requests,
-                history,
+                recentCommits,
                 header.revision(),
                 header.clockMillis(),
                 header.timeMillis(),
@@ -250,15 +250,15 @@ final class SnapshotReader {
         return space;
     }
 
-    private History readHistory(SnapshotFormat.Header header) throws IOException {
-        var history = History.startingAt(bounds, header.oldestRevision());
+    private RecentCommits readRecentCommits(SnapshotFormat.Header header) throws IOException {
+        var recentCommits = RecentCommits.startingAt(bounds, header.oldestRevision());
         for (int i = 0; i < header.commits(); i++) {
             var commit = readCommit();
             require(commit.revision() == header.oldestRevision() + i, "commits out of order");
-            history = history.with(commit);
+            recentCommits = recentCommits.with(commit);
         }
-        require(history.size() == header.commits(), "more history than the limit allows");
-        return history;
+        require(recentCommits.size() == header.commits(), "more recent commits than the limit allows");
+        return recentCommits;
     }
 
     private Commit readCommit() throws IOException {

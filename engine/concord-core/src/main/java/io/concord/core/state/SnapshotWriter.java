@@ -65,7 +65,7 @@ final class SnapshotWriter {
         for (var space : view.contents().spaces()) {
             write(space.getKey(), space.getValue());
         }
-        for (var commit : view.history().all()) {
+        for (var commit : view.recentCommits().all()) {
             write(commit);
         }
         write(view.restores());

@@ -72,7 +72,7 @@ record Likeness(NaiveStore naive, KeyspaceView view) {
 
     private void checkHistory() {
         var commits = new ArrayList<NaiveStore.Past>();
-        for (var commit : view.history().from(view.history().oldestRevision())) {
+        for (var commit : view.recentCommits().from(view.recentCommits().oldestRevision())) {
             var events = new ArrayList<ChangeEvent>();
             commit.forEach(events::add);
             assertThat(commit.size()).isEqualTo(events.size());
@@ -80,12 +80,12 @@ record Likeness(NaiveStore naive, KeyspaceView view) {
                     new NaiveStore.Past(commit.revision(), commit.author(), commit.writtenMillis(), events, Map.of()));
         }
         assertThat(commits)
-                .isEqualTo(naive.history().stream()
+                .isEqualTo(naive.recentCommits().stream()
                         .map(past -> new NaiveStore.Past(
                                 past.revision(), past.author(), past.writtenMillis(), past.events(), Map.of()))
                         .toList());
-        assertThat(view.history().bytes()).isEqualTo(naive.historyBytes());
-        assertThat(view.history().oldestRevision()).isEqualTo(view.revision() - commits.size() + 1);
+        assertThat(view.recentCommits().bytes()).isEqualTo(naive.historyBytes());
+        assertThat(view.recentCommits().oldestRevision()).isEqualTo(view.revision() - commits.size() + 1);
     }
 
     /**

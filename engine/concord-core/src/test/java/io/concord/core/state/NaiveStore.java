@@ -145,7 +145,7 @@ final class NaiveStore {
         history.add(
                 new Past(state.revision, author, writtenMillis, List.copyOf(state.events), Map.copyOf(state.entries)));
         state.events.clear();
-        while (history.size() > bounds.commitsMax() || historyBytes() > bounds.historyBytesMax()) {
+        while (history.size() > bounds.commitsMax() || historyBytes() > bounds.commitBytesMax()) {
             beforeHistory = history.remove().after();
         }
     }

@@ -178,7 +178,7 @@ class SnapshotTest {
         apply(restored, new Administration.FinishRestore(1, SampleBackup.totals(records)));
         assertThat(restored.view().get(Samples.at("there"))).isEmpty();
         assertThat(restored.view().entryCount()).isEqualTo(3);
-        assertThat(restored.view().history().size()).isZero();
+        assertThat(restored.view().recentCommits().size()).isZero();
         return restored.view();
     }
 
@@ -197,7 +197,7 @@ class SnapshotTest {
         assertThat(restored.view().bytes()).isEqualTo(sample().view().bytes());
         assertThat(restored.view().memoryBytes()).isEqualTo(sample().view().memoryBytes());
         assertThat(restored.view().entryCount()).isEqualTo(3);
-        assertThat(restored.view().history().size()).isEqualTo(6);
+        assertThat(restored.view().recentCommits().size()).isEqualTo(6);
         assertThat(restored.view().requestsRemembered()).isEqualTo(5);
         assertThat(restored.view().revocationCount()).isEqualTo(3);
         assertThat(restored.view().tokenCount()).isEqualTo(2);

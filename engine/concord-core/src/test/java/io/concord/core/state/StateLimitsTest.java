@@ -172,7 +172,7 @@ class StateLimitsTest {
         assertThat(transition.applied().commits().get(0).size()).isEqualTo(MILLION);
         assertThat(transition.view().entryCount()).isZero();
         assertThat(transition.view().bytes()).isZero();
-        assertThat(transition.view().history().oldestRevision()).isEqualTo(3);
+        assertThat(transition.view().recentCommits().oldestRevision()).isEqualTo(3);
     }
 
     @Test
@@ -351,7 +351,7 @@ class StateLimitsTest {
                 rules,
                 Tokens.NONE,
                 RequestMemory.empty(Bounds.STANDARD),
-                History.startingAt(Bounds.STANDARD, 2),
+                RecentCommits.startingAt(Bounds.STANDARD, 2),
                 1,
                 0,
                 0,

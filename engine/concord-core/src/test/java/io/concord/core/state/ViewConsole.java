@@ -146,7 +146,7 @@ record ViewConsole(KeyspaceView view) {
     }
 
     private String history(Arguments line) {
-        var history = view.history();
+        var history = view.recentCommits();
         return lines(
                 history.from(line.number("revision", history.oldestRevision())),
                 commit -> commit.revision() + " by " + commit.author() + " at " + commit.writtenMillis()
@@ -170,7 +170,7 @@ record ViewConsole(KeyspaceView view) {
                 view.bytes(),
                 view.requestsRemembered(),
                 view.requestHorizonMillis(),
-                view.history().size(),
-                view.history().oldestRevision());
+                view.recentCommits().size(),
+                view.recentCommits().oldestRevision());
     }
 }

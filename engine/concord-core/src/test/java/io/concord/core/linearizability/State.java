@@ -1,4 +1,4 @@
-package io.concord.core.history;
+package io.concord.core.linearizability;
 
 import io.concord.core.model.Precondition;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.concord.core.history;
+package io.concord.core.linearizability;
 
 /**
  * One operation of one client: the request, the result, and when each was sent. All times come from one clock, in any unit. An

@@ -3,6 +3,6 @@
  * have given these answers. Published as a test jar for the simulation of the server and for tests on real servers.
  */
 @NullMarked
-package io.concord.core.history;
+package io.concord.core.linearizability;
 
 import org.jspecify.annotations.NullMarked;

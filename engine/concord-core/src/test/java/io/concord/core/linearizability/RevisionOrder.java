@@ -1,4 +1,4 @@
-package io.concord.core.history;
+package io.concord.core.linearizability;
 
 import java.util.ArrayList;
 import java.util.Comparator;

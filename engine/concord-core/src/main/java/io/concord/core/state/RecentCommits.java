@@ -6,26 +6,26 @@ import io.concord.core.model.Namespace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest commits of the store without gaps, as many as the bounds allow. The history is part of the state: it is the same on
+ * The newest commits of the store without gaps, as many as the bounds allow. They are part of the state: they are the same on
  * every replica, so that a watcher can resume on any of them. Immutable.
  */
-public final class History {
+public final class RecentCommits {
     private final Bounds bounds;
     private final PersistentQueue<Commit> commits;
     private final long bytes;
 
-    private History(Bounds bounds, PersistentQueue<Commit> commits, long bytes) {
+    private RecentCommits(Bounds bounds, PersistentQueue<Commit> commits, long bytes) {
         this.bounds = bounds;
         this.commits = commits;
         this.bytes = bytes;
     }
 
-    /** Returns an empty history whose first commit will have this revision. */
-    static History startingAt(Bounds bounds, long revision) {
-        return new History(bounds, PersistentQueue.startingAt(revision), 0);
+    /** Returns no commits; the first one will have this revision. */
+    static RecentCommits startingAt(Bounds bounds, long revision) {
+        return new RecentCommits(bounds, PersistentQueue.startingAt(revision), 0);
     }
 
-    /** Returns the revision of the oldest commit in the history; the next revision if the history is empty. */
+    /** Returns the revision of the oldest commit; the next revision if there is none. */
     public long oldestRevision() {
         return commits.first();
     }
@@ -38,7 +38,7 @@ public final class History {
     public Iterable<Commit> from(long revision) {
         if (revision < oldestRevision()) {
             throw new IllegalArgumentException(
-                    "the history begins at revision " + oldestRevision() + "; " + revision + " is no longer available");
+                    "the recent commits begin at revision " + oldestRevision() + "; " + revision + " is no longer available");
         }
         return () -> commits.from(revision);
     }
@@ -46,11 +46,11 @@ public final class History {
     /**
      * Returns the commit of a revision.
      *
-     * @throws IllegalArgumentException if the history does not contain it
+     * @throws IllegalArgumentException if it is not among the recent commits
      */
     public Commit at(long revision) {
         if (revision < commits.first() || revision >= commits.next()) {
-            throw new IllegalArgumentException("the history has " + commits.size() + " commits from revision "
+            throw new IllegalArgumentException("there are " + commits.size() + " recent commits from revision "
                     + oldestRevision() + " on; " + revision + " is not among them");
         }
         return commits.get(revision);
@@ -67,20 +67,20 @@ public final class History {
     }
 
     /** Adds the commit of the next revision and removes the oldest commits beyond the bounds. This may include the new one. */
-    History with(Commit commit) {
+    RecentCommits with(Commit commit) {
         if (commit.revision() != commits.next()) {
             throw new IllegalArgumentException(
                     "the next commit must have the revision " + commits.next() + "; this one has " + commit.revision());
         }
-        var grown = new History(bounds, commits.add(commit), bytes + commit.bytes());
-        while (grown.commits.size() > bounds.commitsMax() || grown.bytes > bounds.historyBytesMax()) {
+        var grown = new RecentCommits(bounds, commits.add(commit), bytes + commit.bytes());
+        while (grown.commits.size() > bounds.commitsMax() || grown.bytes > bounds.commitBytesMax()) {
             grown = grown.withoutOldest();
         }
         return grown;
     }
 
     /**
-     * Returns the entries of a namespace as they were after a revision; null if the history does not reach back that far or the
+     * Returns the entries of a namespace as they were after a revision; null if the commits do not reach back that far or the
      * revision is in the future.
      *
      * @param newest the entries after the newest revision
@@ -97,8 +97,8 @@ public final class History {
         return entries;
     }
 
-    private History withoutOldest() {
-        return new History(
+    private RecentCommits withoutOldest() {
+        return new RecentCommits(
                 bounds, commits.withoutOldest(), bytes - commits.oldest().bytes());
     }
 

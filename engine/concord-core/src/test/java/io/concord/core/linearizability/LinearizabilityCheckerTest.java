@@ -1,4 +1,4 @@
-package io.concord.core.history;
+package io.concord.core.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

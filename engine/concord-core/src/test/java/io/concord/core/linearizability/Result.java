@@ -1,4 +1,4 @@
-package io.concord.core.history;
+package io.concord.core.linearizability;
 
 /**
  * The answer that a client got. Revisions are at least 1. A <em>store revision</em> is the revision of the whole store to which
