@@ -1,5 +1,6 @@
 package io.concord.server.service;
 
+import io.concord.core.model.Reason;
 import io.concord.core.access.Access;
 import io.concord.core.access.Identity;
 import io.concord.core.access.Permission;
@@ -25,13 +26,15 @@ import java.util.stream.Collectors;
  * @param key with which Concord signed the token; empty if another issuer signed it
  * @param expiresAt when the authentication expires; empty for never
  * @param auditRecord receives what the caller asks for
+ * @param reason why the caller makes this request, for the history; empty for none
  */
 public record Caller(
         Identity identity,
         Optional<Token> token,
         Optional<TokenId> key,
         Optional<Instant> expiresAt,
-        AuditRecord auditRecord) {
+        AuditRecord auditRecord,
+        String reason) {
     /** Every caller if {@code concord.auth.enabled=false}. */
     public static final Caller ANONYMOUS = new Caller(new Author("", "anonymous"), Set.of(Role.ADMIN));
 
@@ -42,7 +45,7 @@ public record Caller(
 
     /** Creates a caller without an audit record, whose token was not signed by Concord. */
     public Caller(Identity identity, Optional<Token> token, Optional<Instant> expiresAt) {
-        this(identity, token, Optional.empty(), expiresAt, AuditRecord.NONE);
+        this(identity, token, Optional.empty(), expiresAt, AuditRecord.NONE, "");
     }
 
     /** Creates a caller without a token. */
@@ -57,12 +60,17 @@ public record Caller(
 
     /** Returns this caller with another audit record. */
     public Caller withAuditRecord(AuditRecord other) {
-        return new Caller(identity, token, key, expiresAt, other);
+        return new Caller(identity, token, key, expiresAt, other, reason);
+    }
+
+    /** Returns this caller with the reason for its request. */
+    public Caller withReason(String other) {
+        return new Caller(identity, token, key, expiresAt, auditRecord, Reason.check(other));
     }
 
     /** Returns this caller with a token that is valid only while the given key exists. */
     public Caller signedBy(TokenId other) {
-        return new Caller(identity, token, Optional.of(other), expiresAt, auditRecord);
+        return new Caller(identity, token, Optional.of(other), expiresAt, auditRecord, reason);
     }
 
     public Author author() {

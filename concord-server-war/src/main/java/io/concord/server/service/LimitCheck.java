@@ -1,5 +1,7 @@
 package io.concord.server.service;
 
+import io.concord.core.command.Edit;
+import io.concord.core.model.Limits;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.command.Administration;
 import io.concord.core.model.Comparison;
@@ -36,6 +38,25 @@ final class LimitCheck {
             checkTransaction(transaction);
         } else if (operation instanceof Administration.RestorePart part) {
             checkRestored(part);
+        } else if (operation instanceof Edit.Import entries) {
+            checkImport(entries);
+        }
+    }
+
+    private void checkImport(Edit.Import entries) {
+        var items = entries.items();
+        long bytes = 0;
+        for (var item : items) {
+            if (item.value().size() > limits.valueBytesMax()) {
+                throw valueTooLarge(new EntryName(entries.namespace(), item.key()), Integer.toString(item.value().size()));
+            }
+            bytes += item.bytes();
+        }
+        if (items.size() > Limits.IMPORT_ENTRIES_MAX || (items.size() > 1 && bytes > Limits.IMPORT_BYTES_MAX)) {
+            throw new RequestFailure(
+                    ErrorCode.TOO_LARGE,
+                    "the import has " + items.size() + " entries with " + bytes + " bytes; the fixed limits are "
+                            + Limits.IMPORT_ENTRIES_MAX + " entries and " + Limits.IMPORT_BYTES_MAX + " bytes. Send it in parts");
         }
     }
 

@@ -11,4 +11,9 @@ public record OnlineBackup(BackupHeader header, KeyspaceView view) {
     public void writeTo(OutputStream out) throws IOException {
         view.backUp(out, header);
     }
+
+    /** Like {@link #writeTo}, in the version that the command lines of all releases read. */
+    public void writeWithoutHistoryTo(OutputStream out) throws IOException {
+        view.backUpWithoutHistory(out, header);
+    }
 }

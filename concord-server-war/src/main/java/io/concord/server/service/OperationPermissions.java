@@ -1,5 +1,6 @@
 package io.concord.server.service;
 
+import io.concord.core.command.Edit;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.model.EntryName;
@@ -23,12 +24,15 @@ final class OperationPermissions implements DataOperation.Handler<List<Permissio
     private OperationPermissions() {}
 
     static List<Permission> of(Operation operation) {
+        if (operation instanceof Edit edit) {
+            return edit.accept(new EditPermissions());
+        }
         return operation instanceof DataOperation data ? data.accept(INSTANCE) : ADMINISTRATION;
     }
 
-    /** Returns the permissions for a dry run: to read everything that the transaction names. */
-    static List<Permission> ofDryRun(Transaction transaction) {
-        return of(transaction).stream().map(OperationPermissions::reading).toList();
+    /** Returns the permissions for a dry run: to read everything that the transaction or edit names. */
+    static List<Permission> ofDryRun(Operation operation) {
+        return of(operation).stream().map(OperationPermissions::reading).toList();
     }
 
     /** Returns the permissions for a put whose value has not been read yet. */

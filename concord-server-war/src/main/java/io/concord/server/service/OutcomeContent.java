@@ -1,5 +1,6 @@
 package io.concord.server.service;
 
+import io.concord.core.command.Edited;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
@@ -22,6 +23,8 @@ final class OutcomeContent {
                 || outcome instanceof DataOutcome.RangeDeleted
                 || outcome instanceof DataOutcome.NamespaceDestroyed
                 || outcome instanceof DataOutcome.LeaseRevoked
+                || outcome instanceof Edited
+                || outcome instanceof Refusal.EditRefused
                 || outcome instanceof Refusal.PreconditionFailed
                 || outcome instanceof Refusal.NotANumber;
     }

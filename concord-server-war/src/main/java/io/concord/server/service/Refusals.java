@@ -1,5 +1,10 @@
 package io.concord.server.service;
 
+import jakarta.ws.rs.DELETE;
+import io.concord.core.model.Escaped;
+import java.time.Instant;
+import io.concord.core.model.Limits;
+import io.concord.core.model.Namespace;
 import io.concord.core.command.AdministrationRefusal;
 import io.concord.core.operation.Refusal;
 import io.concord.core.protocol.ErrorCode;
@@ -75,6 +80,9 @@ public record Refusals(String subject)
                 full(
                         "the store may have " + exceeded.limit() + " signing keys",
                         "wait until all tokens of an old key have expired, or remove such a key");
+            case HISTORY_POLICIES -> full("the store may have " + exceeded.limit() + " history policies", DELETE);
+            case EDIT_CHANGES -> tooLargeEdit("change more than " + exceeded.limit() + " entries");
+            case EDIT_BYTES -> tooLargeEdit("write more than " + exceeded.limit() + " bytes");
             case ANSWER_BYTES ->
                 new RequestFailure(
                         ErrorCode.TOO_LARGE,
@@ -121,6 +129,26 @@ public record Refusals(String subject)
     public RequestFailure rulesChanged(Refusal.RulesChanged changed) {
         return UnavailableException.notNow(
                 "the access rules have changed to revision " + changed.rulesRevision() + " in the meantime; retry");
+    }
+
+    @Override
+    public RequestFailure editRefused(Refusal.EditRefused refused) {
+        var name = "'" + Escaped.text(refused.key()) + "'" + (refused.namespace().equals(Namespace.DEFAULT) ? "" : " in namespace '" + refused.namespace() + "'");
+        var point = "revision " + refused.pointRevision() + " (" + Instant.ofEpochMilli(refused.pointMillis()) + ")";
+        return switch (refused.obstacle()) {
+            case NO_HISTORY -> new RequestFailure(ErrorCode.COMPACTED,
+                    "no policy keeps the history of " + name + "; an administrator can add one for later changes with 'concord history policy put'");
+            case TOO_OLD -> new RequestFailure(ErrorCode.COMPACTED, "the history of " + name + " reaches back only to " + point);
+            case NO_CHANGE -> new RequestFailure(ErrorCode.NOT_FOUND, "the history has no such change of " + name);
+            case CHANGED -> new RequestFailure(ErrorCode.PRECONDITION_FAILED,
+                    name + " has changed again at " + point + ", so nothing was undone; see its history first");
+            case ENDED -> new RequestFailure(ErrorCode.CONFLICT,
+                    "the version of " + name + " from " + point + " has expired, or its lease has ended; read it from the history and put it again");
+            case EXISTS -> new RequestFailure(ErrorCode.PRECONDITION_FAILED,
+                    name + " exists with other contents, so nothing was changed; allow to overwrite it, or choose another prefix");
+            case INVALID_KEY -> new RequestFailure(ErrorCode.INVALID_KEY,
+                    "the new key of " + name + " would be empty or have more than " + Limits.KEY_BYTES_MAX + " bytes; choose another prefix");
+        };
     }
 
     @Override
@@ -201,6 +229,10 @@ public record Refusals(String subject)
                         "there were too many writes during restore " + invalid.restoreId()
                                 + " to finish it; begin a new one");
         };
+    }
+
+    private static RequestFailure tooLargeEdit(String excess) {
+        return new RequestFailure(ErrorCode.TOO_LARGE, "one commit would " + excess + "; this limit is fixed, so use longer prefixes, one after the other");
     }
 
     private static RequestFailure full(String rule, String advice) {

@@ -1,5 +1,7 @@
 package io.concord.server.service;
 
+import io.concord.core.command.Edit;
+import io.concord.core.state.Preview;
 import io.concord.core.access.Decision;
 import io.concord.core.access.Identity;
 import io.concord.core.access.Permission;
@@ -227,6 +229,13 @@ public final class StoreService {
                 operation);
     }
 
+    /** Returns the outcome and the changes that an edit would have in a view, for a caller that may read them. */
+    Preview preview(Caller caller, Edit edit, KeyspaceView view) {
+        limitCheck.check(edit);
+        access.admit(caller, view, OperationPermissions.ofDryRun(edit));
+        return view.preview(edit, caller.author(), caller.leasePermissions(limits.leasesPerCallerMax()));
+    }
+
     /** Returns the outcome that a transaction would have now, without changing anything. */
     public CompletionStage<Outcome> evaluate(Caller caller, Transaction transaction, Deadline deadline) {
         limitCheck.check(transaction);
@@ -291,7 +300,8 @@ public final class StoreService {
                 clock.millis(),
                 firstMillis,
                 caller.leasePermissions(leasesMax),
-                rulesRevision);
+                rulesRevision,
+                caller.reason());
     }
 
     /** Returns the time for a first attempt that is made now. */

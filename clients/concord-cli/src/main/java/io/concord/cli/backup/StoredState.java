@@ -1,5 +1,6 @@
 package io.concord.cli.backup;
 
+import io.concord.raft.consensus.MembershipCodec;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.command.CommandCodec;
 import io.concord.core.state.Keyspace;
@@ -67,6 +68,8 @@ record StoredState(Identity identity, KeyspaceView decided, KeyspaceView all) {
             for (var entry : storage.entries(next, to, BATCH_BYTES)) {
                 if (entry.kind() == Entry.Kind.COMMAND) {
                     keyspace.apply(entry.timeMillis(), CommandCodec.decode(entry.data()));
+                } else if (entry.kind() == Entry.Kind.MEMBERSHIP) {
+                    keyspace.reach(MembershipCodec.decode(entry.data()).formatLevel());
                 }
                 next = entry.index() + 1;
             }

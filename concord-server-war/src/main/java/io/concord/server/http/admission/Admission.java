@@ -52,7 +52,7 @@ public class Admission {
         var caller = callers.of(request, response, auditRecord);
         var identity = RateLimitedIdentity.of(config, caller, request.getRemoteAddr());
         var account = RateLimitedIdentity.admit(limits, identity, request.getContentLengthLong());
-        return new Admitted(caller, identity, account);
+        return new Admitted(ReasonHeader.of(request).map(caller::withReason).orElse(caller), identity, account);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.concord.server.http.audit;
 
+import io.concord.core.command.Edit;
+import io.concord.core.history.Scope;
 import io.concord.core.command.Administration;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
@@ -15,6 +17,9 @@ import java.util.List;
 /** Describes an operation for the audit log with names and numbers, never with a value. */
 final class AuditedOperation implements DataOperation.Handler<AuditEvent>, Administration.Handler<AuditEvent> {
     static AuditEvent of(Operation operation) {
+        if (operation instanceof Edit edit) {
+            return edit.accept(new AuditedEdit());
+        }
         var described = new AuditedOperation();
         return operation instanceof DataOperation data
                 ? data.accept(described)
@@ -174,7 +179,28 @@ final class AuditedOperation implements DataOperation.Handler<AuditEvent>, Admin
         return named("abort-restore").with("restore", abort.restoreId());
     }
 
-    private static AuditEvent named(String operation) {
+    @Override
+    public AuditEvent putHistoryPolicy(Administration.PutHistoryPolicy put) {
+        return in("put-history-policy", put.policy().scope())
+                .with("versions", put.policy().versions())
+                .with("ageMillis", put.policy().ageMillis());
+    }
+
+    @Override
+    public AuditEvent deleteHistoryPolicy(Administration.DeleteHistoryPolicy delete) {
+        return in("delete-history-policy", delete.prefix());
+    }
+
+    @Override
+    public AuditEvent purgeHistory(Administration.PurgeHistory purge) {
+        return at("purge-history", purge.at());
+    }
+
+    static AuditEvent in(String operation, Scope scope) {
+        return scope.isPrefix() ? in(operation, scope.namespace(), scope.keys()) : at(operation, scope.name());
+    }
+
+    static AuditEvent named(String operation) {
         return new AuditEvent().with("operation", operation);
     }
 

@@ -1,5 +1,7 @@
 package io.concord.server.http.cluster;
 
+import io.concord.core.protocol.QueryParameters;
+import java.util.Set;
 import io.concord.core.backup.BackupWriter;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
@@ -34,11 +36,13 @@ public class BackupResource extends StoreResource {
 
     @GET
     public CompletionStage<Response> backUp() {
-        return streams.continued(backups.backUp(caller(), requests.deadline(query(TIMEOUT))), BackupResource::response);
+        var query = query(Set.of(QueryParameters.TIMEOUT, QueryParameters.HISTORY));
+        boolean hasHistory = query.flag(QueryParameters.HISTORY);
+        return streams.continued(backups.backUp(caller(), requests.deadline(query)), backup -> response(backup, hasHistory));
     }
 
-    private static Response response(OnlineBackup backup) {
-        StreamingOutput body = backup::writeTo;
+    private static Response response(OnlineBackup backup, boolean hasHistory) {
+        StreamingOutput body = hasHistory ? backup::writeTo : backup::writeWithoutHistoryTo;
         return Response.ok(body)
                 .header(HttpHeaders.CONTENT_TYPE, BackupWriter.MEDIA_TYPE)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")

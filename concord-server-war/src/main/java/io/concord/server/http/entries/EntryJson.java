@@ -22,12 +22,12 @@ public final class EntryJson {
     }
 
     /** Returns an entry with its value. */
-    JsonObject whole(Entry entry) {
+    public JsonObject whole(Entry entry) {
         return described(ValueJson.add(named(entry), entry.value()), entry);
     }
 
     /** Returns an entry with the size and the content type of its value, but without the value. */
-    JsonObject withoutValue(Entry entry) {
+    public JsonObject withoutValue(Entry entry) {
         var object = named(entry)
                 .add("bytes", entry.value().size())
                 .add(ValueJson.CONTENT_TYPE, entry.value().contentType());

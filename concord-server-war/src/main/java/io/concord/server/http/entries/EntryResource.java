@@ -40,7 +40,7 @@ public abstract class EntryResource extends StoreResource {
             QueryParameters.TAG,
             QueryParameters.RETURN);
     private static final Set<String> READ_PARAMETERS = Set.of(
-            QueryParameters.NAMESPACE, QueryParameters.KEY, QueryParameters.TIMEOUT, QueryParameters.CONSISTENCY);
+            QueryParameters.NAMESPACE, QueryParameters.KEY, QueryParameters.TIMEOUT, QueryParameters.CONSISTENCY, QueryParameters.REVISION);
     private static final Set<String> DELETE_PARAMETERS =
             Set.of(QueryParameters.NAMESPACE, QueryParameters.KEY, QueryParameters.TIMEOUT, QueryParameters.RETURN);
     private static final Set<String> OPERATION_PARAMETERS = Set.of(
@@ -69,6 +69,11 @@ public abstract class EntryResource extends StoreResource {
                 READ_PARAMETERS, HttpHeaders.IF_MATCH, HttpHeaders.IF_NONE_MATCH, HttpHeaders.IF_UNMODIFIED_SINCE);
         var at = entry(query);
         var conditions = ReadConditions.of(request);
+        if (query.single(QueryParameters.REVISION).isPresent()) {
+            long revision = query.revision(QueryParameters.REVISION, 0);
+            return requests.view(request, query, Permission.of(Verb.READ, at))
+                    .thenApply(view -> responses.foundAt(revision, view, at, conditions));
+        }
         return requests.view(request, query, Permission.of(Verb.READ, at))
                 .thenApply(view -> responses.found(view, at, conditions));
     }

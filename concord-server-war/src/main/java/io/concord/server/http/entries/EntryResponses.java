@@ -1,5 +1,8 @@
 package io.concord.server.http.entries;
 
+import io.concord.server.service.HistoryService;
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
 import static io.concord.server.json.JsonFactory.JSON;
 
 import io.concord.core.model.Entry;
@@ -52,7 +55,21 @@ public final class EntryResponses {
                     ? notFound("no entry '" + at + "'", view.revision()).build()
                     : namespaceMissing(view, at.namespace());
         }
-        var entry = found.get();
+        return found(view, at, found.get(), conditions);
+    }
+
+    /** Returns the response with an entry as it was at a revision. */
+    Response foundAt(long revision, KeyspaceView view, EntryName at, ReadConditions conditions) {
+        var past = HistoryService.pastOf(view);
+        HistoryService.requireReached(view, revision);
+        var point = Point.ofRevision(revision);
+        return past.gap(Scope.of(at), point)
+                .map(gap -> refused(view, gap))
+                .or(() -> past.entryAt(at, point).map(entry -> found(view, at, entry, conditions)))
+                .orElseGet(() -> notFound("no entry '" + at + "' at revision " + revision, view.revision()).build());
+    }
+
+    private Response found(KeyspaceView view, EntryName at, Entry entry, ReadConditions conditions) {
         if (conditions.exclude(entry.revision(), entry.writtenMillis())) {
             return excluded("entry '" + at + "'", entry.revision(), view);
         }

@@ -28,7 +28,7 @@ public final class ExpiryParameters {
                 .orElse(Expiry.byDefault());
     }
 
-    static Expiry ofTtl(String text) {
+    public static Expiry ofTtl(String text) {
         return switch (text) {
             case "never" -> Expiry.never();
             case "keep" -> Expiry.kept();

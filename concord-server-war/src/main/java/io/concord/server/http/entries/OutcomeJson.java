@@ -1,5 +1,6 @@
 package io.concord.server.http.entries;
 
+import io.concord.core.command.Edited;
 import static io.concord.server.json.JsonFactory.JSON;
 
 import io.concord.core.command.AdministrationOutcome;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Outcomes as JSON objects, each with a {@code type} and the {@code revision} of the store after it. */
-final class OutcomeJson implements DataOutcome.Handler<JsonObject>, AdministrationOutcome.Handler<JsonObject> {
+public final class OutcomeJson implements DataOutcome.Handler<JsonObject>, AdministrationOutcome.Handler<JsonObject> {
     private final StoreService store;
     private final EntryJson entries;
 
@@ -40,6 +41,9 @@ final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Administrati
     JsonObject of(Outcome outcome) {
         if (outcome instanceof DataOutcome data) {
             return data.accept(this);
+        }
+        if (outcome instanceof Edited edited) {
+            return edited(edited).add("type", "edited").build();
         }
         return outcome instanceof Refusal refusal ? refused(refusal) : ((AdministrationOutcome) outcome).accept(this);
     }
@@ -224,6 +228,21 @@ final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Administrati
         return head("restore-aborted", aborted)
                 .add("existed", aborted.existed())
                 .build();
+    }
+
+    @Override
+    public JsonObject historyChanged(AdministrationOutcome.HistoryChanged changed) {
+        return head("history-changed", changed).add("existed", changed.existed()).add("dropped", changed.dropped()).build();
+    }
+
+    /** Returns the revision and the numbers of an undo, import, copy or move. */
+    public static JsonObjectBuilder edited(Edited edited) {
+        return JSON.createObjectBuilder()
+                .add("revision", edited.revision())
+                .add("created", edited.created())
+                .add("updated", edited.updated())
+                .add("deleted", edited.deleted())
+                .add("unchanged", edited.unchanged());
     }
 
     /** Adds the settings of a namespace. Limits and defaults that are not set are left out. */

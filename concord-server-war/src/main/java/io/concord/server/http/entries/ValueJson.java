@@ -54,7 +54,7 @@ public final class ValueJson {
      * Reads {@code value}, {@code encoding} and {@code contentType}. Without {@code encoding}, a string is {@code text} and
      * anything else {@code json}; without {@code contentType}, the encoding determines it.
      */
-    static Value read(JsonObject object) {
+    public static Value read(JsonObject object) {
         var value = object.get(VALUE);
         if (value == null) {
             throw RequestFailure.invalid("a write needs the member '" + VALUE + "'");

@@ -100,6 +100,15 @@ public final class Query {
         }
     }
 
+    /** Returns a revision of the store, a number from 0. */
+    public long revision(String name, long otherwise) {
+        long revision = number(name, otherwise);
+        if (revision < 0) {
+            throw RequestFailure.invalid("query parameter '" + name + "' is " + revision + "; a revision is at least 0");
+        }
+        return revision;
+    }
+
     /** Returns true for {@code true} or a parameter without value, and false if it is {@code false} or not given. */
     public boolean flag(String name) {
         var text = single(name).orElse("false");

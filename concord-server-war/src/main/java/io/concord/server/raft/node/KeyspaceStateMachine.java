@@ -43,6 +43,7 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     public void advance(long index, long newTimeMillis, int newFormatLevel) {
         timeMillis = newTimeMillis;
         formatLevel = newFormatLevel;
+        keyspace.reach(formatLevel);
         time.applied(timeMillis);
     }
 

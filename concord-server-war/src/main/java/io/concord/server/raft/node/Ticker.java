@@ -1,5 +1,7 @@
 package io.concord.server.raft.node;
 
+import java.util.OptionalLong;
+import io.concord.core.state.Past;
 import io.concord.core.command.Command;
 import io.concord.core.command.Ticked;
 import io.concord.core.operation.Reply;
@@ -20,20 +22,33 @@ final class Ticker {
     /** The time between two ticks. While there is a leader, an entry outlives its deadline by this at most. */
     static final long INTERVAL_MILLIS = 500;
 
+    /** The part of the memory limit that the history may use. */
+    private static final int HISTORY_PERCENT = 20;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Supplier<ReplicaStatus> status;
     private final BiFunction<Command, Deadline, CompletableFuture<Reply>> append;
-    private final Clock clock;
+    private final Supplier<Command.Tick> ticks;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
     Ticker(
             Supplier<ReplicaStatus> status,
             BiFunction<Command, Deadline, CompletableFuture<Reply>> append,
-            Clock clock) {
+            Supplier<Command.Tick> ticks) {
         this.status = status;
         this.append = append;
-        this.clock = clock;
+        this.ticks = ticks;
+    }
+
+    /**
+     * Returns the next tick. It sets the history's share of memory if the state has another one.
+     *
+     * @param memoryBytesMax this member's own limit. The cluster's limit falls while a disk is full, and that must not cost history.
+     */
+    static Command.Tick tick(Clock clock, Past past, long memoryBytesMax) {
+        long share = Math.max(1, memoryBytesMax / 100 * HISTORY_PERCENT);
+        return new Command.Tick(clock.millis(), past.isKept() && past.bytesMax() != share ? OptionalLong.of(share) : OptionalLong.empty());
     }
 
     /** Writes ticks until everything that is due has expired. */
@@ -51,7 +66,7 @@ final class Ticker {
     /** Writes a tick if this node leads and no other tick is under way. Called periodically. */
     void consider() {
         if (status.get().leads() && underWay.compareAndSet(false, true)) {
-            append.apply(new Command.Tick(clock.millis()), Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> {
+            append.apply(ticks.get(), Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> {
                 underWay.set(false);
                 if (failure == null && hasMore(reply)) {
                     consider();

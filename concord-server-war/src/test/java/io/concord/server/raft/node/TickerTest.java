@@ -30,7 +30,7 @@ class TickerTest {
                 answers.add(new CompletableFuture<>());
                 return answers.get(answers.size() - 1);
             },
-            CLOCK);
+            () -> new Command.Tick(CLOCK.millis()));
 
     @Test
     void only_a_leader_ticks() {

@@ -44,6 +44,10 @@ public final class BackupReader {
         this.header = readHeader();
     }
 
+    public boolean hasHistory() {
+        return version > BackupWriter.VERSION_WITHOUT_HISTORY;
+    }
+
     public BackupHeader header() {
         return header;
     }
@@ -63,7 +67,9 @@ public final class BackupReader {
             totals = readEnd(bytes);
             return null;
         }
-        tally = tally.with(RecordFormat.decode(bytes));
+        var record = RecordFormat.decode(bytes);
+        BackupTally.require(hasHistory() || !record.isHistory(), "history, which its version " + version + " cannot have");
+        tally = tally.with(record);
         return bytes;
     }
 
@@ -101,7 +107,7 @@ public final class BackupReader {
 
     private int readVersion() throws IOException {
         int found = new ByteReader(RecordFormat.FORMAT, readBytes(1)).u8();
-        if (found != BackupWriter.VERSION && found != BackupWriter.VERSION_WITHOUT_RULES) {
+        if (found > BackupWriter.VERSION || found < BackupWriter.VERSION_WITHOUT_RULES) {
             throw FormatException.unknownVersion(RecordFormat.FORMAT, found, BackupWriter.VERSION);
         }
         return found;

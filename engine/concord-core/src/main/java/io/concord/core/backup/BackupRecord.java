@@ -1,5 +1,8 @@
 package io.concord.core.backup;
 
+import io.concord.core.history.KeptChange;
+import java.util.List;
+import io.concord.core.history.StoredPolicy;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Namespace;
@@ -12,6 +15,11 @@ import io.concord.core.model.TokenSelector;
 public sealed interface BackupRecord {
 
     <R> R accept(Handler<R> handler);
+
+    /** Returns whether this record is a part of the history. */
+    default boolean isHistory() {
+        return this instanceof Policies || this instanceof Kept;
+    }
 
     /**
      * A lease. Leases are in ascending order of their ids.
@@ -47,6 +55,26 @@ public sealed interface BackupRecord {
         }
     }
 
+    /** All history policies. Only a backup with history has this record. */
+    record Policies(List<StoredPolicy> all) implements BackupRecord {
+        public Policies {
+            all = List.copyOf(all);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.policies(this);
+        }
+    }
+
+    /** A change in the history. Changes are in ascending order of their names and revisions. */
+    record Kept(KeptChange change) implements BackupRecord {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.kept(this);
+        }
+    }
+
     /** A namespace. Namespaces are in ascending order of their names; the default one is always included. */
     record Space(Namespace namespace, NamespaceSettings settings) implements BackupRecord {
         @Override
@@ -70,6 +98,10 @@ public sealed interface BackupRecord {
         R revocation(Revocation revocation);
 
         R rule(Rule rule);
+
+        R policies(Policies policies);
+
+        R kept(Kept kept);
 
         R space(Space space);
 

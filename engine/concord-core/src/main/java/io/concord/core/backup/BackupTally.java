@@ -94,6 +94,22 @@ public record BackupTally(
         }
 
         @Override
+        public BackupTally policies(BackupRecord.Policies policies) {
+            return history();
+        }
+
+        @Override
+        public BackupTally kept(BackupRecord.Kept kept) {
+            return history();
+        }
+
+        /** The totals leave the history out. It comes before the entries, so it is complete if they are. */
+        private BackupTally history() {
+            require(before.space == null, "history after a namespace");
+            return before;
+        }
+
+        @Override
         public BackupTally space(BackupRecord.Space next) {
             require(
                     before.space == null || before.space.compareTo(next.namespace()) < 0,

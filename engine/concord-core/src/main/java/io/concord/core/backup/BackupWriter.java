@@ -11,27 +11,29 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 
 /**
- * Writes a backup file. Holds only one record in memory. Numbers are big-endian; a string is a u16 length and UTF-8. Version 2 of
+ * Writes a backup file. Holds only one record in memory. Numbers are big-endian; a string is a u16 length and UTF-8. Version 3 of
  * the format:
  *
  * <pre>
  * 8 bytes   magic: CNCDBKUP
- * u8        format version: 2
+ * u8        format version: 3
  * i32, ...  length and header: string cluster id, string cluster, string node, string product version, i64 created ms,
  *             i64 revision, i64 cluster time ms
- * i32, ...  length and record, repeated, see {@link RecordFormat}: leases, revocations, rules, then each namespace
+ * i32, ...  length and record, repeated, see {@link RecordFormat}: leases, revocations, rules, history, then each namespace
  *             followed by its entries, then the end record
  * 32 bytes  SHA-256 of all bytes before it
  * </pre>
  *
- * <p>Version 1 has no rules, and no number of rules in the end record. It can still be read.
+ * <p>A backup without history has version 2. Version 1 has no rules either, and no number of rules in the end record; it is only
+ * read.
  */
 public final class BackupWriter {
     /** Media type of a backup file. */
     public static final String MEDIA_TYPE = "application/vnd.concord.backup";
 
     static final byte[] MAGIC = "CNCDBKUP".getBytes(StandardCharsets.US_ASCII);
-    static final int VERSION = 2;
+    static final int VERSION = 3;
+    static final int VERSION_WITHOUT_HISTORY = 2;
     static final int VERSION_WITHOUT_RULES = 1;
     static final int DIGEST_BYTES = 32;
 
@@ -47,11 +49,20 @@ public final class BackupWriter {
         this.out = new DigestOutputStream(this.to, sha256);
     }
 
-    /** Writes the header of a backup file. The stream stays open, even after a failure. */
+    /** Writes the header of a backup file without history. The stream stays open, even after a failure. */
     public static BackupWriter begin(OutputStream to, BackupHeader header) throws IOException {
+        return begin(to, header, VERSION_WITHOUT_HISTORY);
+    }
+
+    /** Like {@link #begin(OutputStream, BackupHeader)}, for a file with history. */
+    public static BackupWriter beginWithHistory(OutputStream to, BackupHeader header) throws IOException {
+        return begin(to, header, VERSION);
+    }
+
+    private static BackupWriter begin(OutputStream to, BackupHeader header, int version) throws IOException {
         var writer = new BackupWriter(to);
         writer.out.write(MAGIC);
-        writer.out.write(VERSION);
+        writer.out.write(version);
         writer.writeFrame(header.write().toByteArray());
         return writer;
     }

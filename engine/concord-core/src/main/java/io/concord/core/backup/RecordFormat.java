@@ -1,5 +1,7 @@
 package io.concord.core.backup;
 
+import io.concord.core.history.HistoryFormat;
+import io.concord.core.history.StoredPolicy;
 import io.concord.core.access.RuleFormat;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
@@ -24,6 +26,8 @@ import java.util.List;
  *   3 namespace:   string name, settings
  *   4 entry:       see {@link EntryFormat}
  *   5 rule:        see {@link RuleFormat}; only from version 2 of the file on
+ *   6 policies:    u16 count, stored policies (see {@link HistoryFormat}); only from version 3 of the file on
+ *   7 change:      see {@link HistoryFormat}; only from version 3 of the file on
  * 255 end:         totals, see {@link BackupTotals}
  * </pre>
  *
@@ -48,6 +52,8 @@ public final class RecordFormat {
     private static final int SPACE = 3;
     private static final int STORED = 4;
     private static final int RULE = 5;
+    private static final int POLICIES = 6;
+    private static final int KEPT = 7;
 
     private RecordFormat() {}
 
@@ -114,9 +120,19 @@ public final class RecordFormat {
             case REVOCATION -> new BackupRecord.Revocation(TokenFormat.readSelector(in), requireDeadline(in.i64()));
             case SPACE -> new BackupRecord.Space(new Namespace(in.string()), EntryFormat.readSettings(in));
             case RULE -> new BackupRecord.Rule(RuleFormat.read(in));
+            case POLICIES -> policies(in);
+            case KEPT -> new BackupRecord.Kept(HistoryFormat.readChange(in));
             case STORED -> stored(EntryFormat.read(in));
             default -> throw FormatException.unknownTag(FORMAT, kind);
         };
+    }
+
+    private static BackupRecord.Policies policies(ByteReader in) {
+        var all = new ArrayList<StoredPolicy>();
+        for (int left = in.u16(); left > 0; left--) {
+            all.add(HistoryFormat.readStoredPolicy(in));
+        }
+        return new BackupRecord.Policies(all);
     }
 
     private static BackupRecord.Stored stored(Entry entry) {
@@ -155,6 +171,18 @@ public final class RecordFormat {
         @Override
         public ByteWriter rule(BackupRecord.Rule rule) {
             return RuleFormat.write(new ByteWriter().u8(RULE), rule.rule());
+        }
+
+        @Override
+        public ByteWriter policies(BackupRecord.Policies policies) {
+            var out = new ByteWriter().u8(POLICIES).u16(policies.all().size());
+            policies.all().forEach(policy -> HistoryFormat.write(out, policy));
+            return out;
+        }
+
+        @Override
+        public ByteWriter kept(BackupRecord.Kept kept) {
+            return HistoryFormat.write(new ByteWriter().u8(KEPT), kept.change());
         }
 
         @Override

@@ -1,5 +1,8 @@
 package io.concord.core.command;
 
+import io.concord.core.model.EntryName;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.Scope;
 import io.concord.core.access.Rule;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupRecord;
@@ -15,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An operation that administers the store: its rules, the revocation of tokens, the tokens and keys of Concord itself, and
- * restores. A full store allows it except for the parts of a restore, because it adds little, and an administrator may need it to
+ * An operation that administers the store: its rules, the revocation of tokens, the tokens and keys of Concord itself, the
+ * history, and restores. A full store allows it except for the parts of a restore, because it adds little, and an administrator may need it to
  * make room or to stop a stolen token.
  */
 public sealed interface Administration extends Operation {
@@ -190,6 +193,30 @@ public sealed interface Administration extends Operation {
         }
     }
 
+    /** Creates a history policy, or replaces the one with the same prefix. Drops the versions that it does not keep. */
+    record PutHistoryPolicy(HistoryPolicy policy) implements Administration {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.putHistoryPolicy(this);
+        }
+    }
+
+    /** Removes the history policy of a prefix if it exists. Drops the versions that no other policy keeps. */
+    record DeleteHistoryPolicy(Scope prefix) implements Administration {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.deleteHistoryPolicy(this);
+        }
+    }
+
+    /** Drops all versions of an entry except the newest one, also from the recent commits. */
+    record PurgeHistory(EntryName at) implements Administration {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.purgeHistory(this);
+        }
+    }
+
     /** One method for each type of operation. */
     interface Handler<R> {
         R revokeTokens(RevokeTokens revokeTokens);
@@ -215,5 +242,11 @@ public sealed interface Administration extends Operation {
         R finishRestore(FinishRestore finishRestore);
 
         R abortRestore(AbortRestore abortRestore);
+
+        R putHistoryPolicy(PutHistoryPolicy putHistoryPolicy);
+
+        R deleteHistoryPolicy(DeleteHistoryPolicy deleteHistoryPolicy);
+
+        R purgeHistory(PurgeHistory purgeHistory);
     }
 }

@@ -101,6 +101,14 @@ public sealed interface AdministrationOutcome extends Outcome {
         }
     }
 
+    /** A history policy was put or deleted, or an entry was purged. {@code dropped} is the number of versions that went. */
+    record HistoryChanged(long revision, boolean existed, long dropped) implements AdministrationOutcome {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.historyChanged(this);
+        }
+    }
+
     /** One method for each type of outcome. */
     interface Handler<R> {
         R tokensRevoked(TokensRevoked tokensRevoked);
@@ -120,6 +128,8 @@ public sealed interface AdministrationOutcome extends Outcome {
         R restoreUnderWay(RestoreUnderWay restoreUnderWay);
 
         R restored(Restored restored);
+
+        R historyChanged(HistoryChanged historyChanged);
 
         R restoreAborted(RestoreAborted restoreAborted);
     }

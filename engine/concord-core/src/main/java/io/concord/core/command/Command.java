@@ -1,5 +1,6 @@
 package io.concord.core.command;
 
+import java.util.OptionalLong;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Limits;
 import io.concord.core.operation.Operation;
@@ -68,10 +69,21 @@ public sealed interface Command {
         }
     }
 
-    /** Advances the cluster's time to the time of this log entry and removes what has expired by then. */
-    record Tick(long timeMillis) implements Command {
+    /**
+     * Advances the cluster's time to the time of this log entry and removes what has expired by then.
+     *
+     * @param historyBytesMax a new share of memory for the history; only for a store that keeps one
+     */
+    record Tick(long timeMillis, OptionalLong historyBytesMax) implements Command {
         public Tick {
             Limits.requireTime(timeMillis);
+            if (historyBytesMax.orElse(1) < 1) {
+                throw new InvalidValueException("share of the history is " + historyBytesMax.getAsLong() + " bytes; it must be at least 1");
+            }
+        }
+
+        public Tick(long timeMillis) {
+            this(timeMillis, OptionalLong.empty());
         }
 
         @Override

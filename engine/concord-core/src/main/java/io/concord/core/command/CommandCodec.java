@@ -1,5 +1,6 @@
 package io.concord.core.command;
 
+import java.util.OptionalLong;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
@@ -15,17 +16,18 @@ import java.util.Optional;
 
 /**
  * The binary format of a command in the log. Numbers are big-endian; a string is a u16 length and UTF-8; bytes are an i32 length
- * and the bytes. Version 4:
+ * and the bytes. Version 5:
  *
  * <pre>
- * u8      format version: 4
- * u8      tag: 1 write, 2 tick, 3 batch
+ * u8      format version: 5
+ * u8      tag: 1 write, 2 tick, 3 batch, 4 tick with a share for the history
  *
  * write:
  *   author       see {@link EntryFormat}
- *   flags        u8: 0 neither token nor lease permissions, 1 token, 2 permissions, 3 both
+ *   flags        u8, the sum of: 1 token, 2 lease permissions, 4 reason
  *   token        if flagged, see {@link TokenFormat}
  *   permissions  if flagged, see {@link LeasePermissions}: bool of others, i32 granted max (0 no limit); omitted for the default
+ *   string       reason, if flagged; not empty
  *   string       request id
  *   i64          time of the first attempt, ms since the epoch
  *   i64          time of the first attempt, ms of the cluster's time
@@ -35,12 +37,14 @@ import java.util.Optional;
  *
  * tick:
  *   i64          time, ms since the epoch
+ *   i64          only with tag 4: bytes that the history may use
  *
  * batch:
  *   u16          count, then that many writes, each without version and tag
  * </pre>
  *
- * <p>Each command has exactly one encoding, and no bytes may follow it. Golden files in the tests protect the layout. Earlier
+ * <p>Each command has exactly one encoding, and no bytes may follow it. Golden files in the tests protect the layout.
+ * Version 4 has no reason, because such a cluster keeps no history: the encoder leaves it out. Earlier
  * versions were never released and cannot be read.
  */
 public final class CommandCodec {
@@ -48,8 +52,11 @@ public final class CommandCodec {
     private static final int WRITE = 1;
     private static final int TICK = 2;
     private static final int BATCH = 3;
+    private static final int TICK_WITH_SHARE = 4;
     private static final int TOKEN = 1;
     private static final int LEASE_PERMISSIONS = 2;
+    private static final int REASON = 4;
+    private static final int FIRST_VERSION_WITH_REASON = 5;
     private static final int HEAD_BYTES_TYPICAL = 512;
 
     private CommandCodec() {}
@@ -95,6 +102,7 @@ public final class CommandCodec {
         return switch (tag) {
             case WRITE -> readWrite(in);
             case TICK -> new Command.Tick(in.i64());
+            case TICK_WITH_SHARE -> new Command.Tick(in.i64(), OptionalLong.of(in.i64()));
             case BATCH -> readBatch(in);
             default -> throw FormatException.unknownTag(FORMAT, tag);
         };
@@ -112,12 +120,16 @@ public final class CommandCodec {
     private static Command.Write readWrite(ByteReader in) {
         var author = EntryFormat.readAuthor(in);
         int flags = in.u8();
-        if (flags > (TOKEN | LEASE_PERMISSIONS)) {
+        if (flags > (TOKEN | LEASE_PERMISSIONS | REASON)) {
             throw FormatException.unknownTag(FORMAT, flags);
         }
         var token = (flags & TOKEN) == 0 ? Optional.<Token>empty() : Optional.of(TokenFormat.read(in));
         var permissions = (flags & LEASE_PERMISSIONS) == 0 ? LeasePermissions.OWN : readLeasePermissions(in);
-        var origin = new Origin(author, token, new RequestId(in.string()), in.i64(), in.i64(), permissions, in.i64());
+        var reason = (flags & REASON) == 0 ? "" : in.string();
+        if ((flags & REASON) != 0 && reason.isEmpty()) {
+            throw new FormatException("command contains an empty reason, which must be omitted");
+        }
+        var origin = new Origin(author, token, new RequestId(in.string()), in.i64(), in.i64(), permissions, in.i64(), reason);
         long deadlineMillis = in.i64();
         if (deadlineMillis < 0) {
             throw new FormatException("command has a negative deadline: " + deadlineMillis);
@@ -149,18 +161,25 @@ public final class CommandCodec {
 
         @Override
         public ByteWriter tick(Command.Tick tick) {
-            return new ByteWriter().u8(version).u8(TICK).i64(tick.timeMillis());
+            var share = tick.historyBytesMax();
+            var out = new ByteWriter().u8(version).u8(share.isPresent() ? TICK_WITH_SHARE : TICK).i64(tick.timeMillis());
+            share.ifPresent(out::i64);
+            return out;
         }
 
-        private static ByteWriter body(ByteWriter out, Command.Write write) {
+        private ByteWriter body(ByteWriter out, Command.Write write) {
             var origin = write.origin();
             EntryFormat.writeAuthor(out, origin.author());
             var permissions = origin.leases();
             boolean extraordinary = !permissions.equals(LeasePermissions.OWN);
-            out.u8((origin.token().isPresent() ? TOKEN : 0) | (extraordinary ? LEASE_PERMISSIONS : 0));
+            boolean hasReason = !origin.reason().isEmpty() && version >= FIRST_VERSION_WITH_REASON;
+            out.u8((origin.token().isPresent() ? TOKEN : 0) | (extraordinary ? LEASE_PERMISSIONS : 0) | (hasReason ? REASON : 0));
             origin.token().ifPresent(token -> TokenFormat.write(out, token));
             if (extraordinary) {
                 out.bool(permissions.ofOthers()).i32(permissions.grantedMax());
+            }
+            if (hasReason) {
+                out.string(origin.reason());
             }
             out.string(origin.requestId().text());
             out.i64(origin.timeMillis()).i64(origin.firstMillis());

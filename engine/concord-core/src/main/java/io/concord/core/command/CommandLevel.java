@@ -1,5 +1,6 @@
 package io.concord.core.command;
 
+import io.concord.core.backup.BackupRecord;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Transaction;
@@ -12,10 +13,17 @@ public final class CommandLevel {
     private CommandLevel() {}
 
     /**
-     * Returns the level that introduced an operation. All current operations exist since the first level. A new operation, or a
+     * Returns the level that introduced an operation. A new operation, or a
      * new tag of an existing one, must be listed here with a level from {@link io.concord.core.format.FormatVersions}.
      */
     public static int of(Operation operation) {
+        if (operation instanceof Edit
+                || operation instanceof Administration.PutHistoryPolicy
+                || operation instanceof Administration.DeleteHistoryPolicy
+                || operation instanceof Administration.PurgeHistory
+                || (operation instanceof Administration.RestorePart part && part.records().stream().anyMatch(BackupRecord::isHistory))) {
+            return FormatLevel.HISTORY;
+        }
         return FormatLevel.FIRST;
     }
 

@@ -1,5 +1,6 @@
 package io.concord.core.command;
 
+import io.concord.core.history.HistoryFormat;
 import io.concord.core.access.RuleFormat;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.BackupTotals;
@@ -34,6 +35,10 @@ import java.util.List;
  * 32 finish restore:     i64 restore id, totals of a backup without rules (see {@link BackupTotals})
  * 33 abort restore:      i64 restore id
  * 34 finish with rules:  i64 restore id, totals of a backup with rules
+ * 40 put history policy: policy (see {@link HistoryFormat})
+ * 41 delete that policy: scope
+ * 42 purge history:      name
+ * 50 and above:          see {@link EditFormat}
  * </pre>
  *
  * <p>Each operation has exactly one encoding. It must never change, because the {@link Fingerprint} of a request is computed from
@@ -53,10 +58,16 @@ public final class OperationFormat {
     private static final int REVOKE_ISSUED_TOKEN = 21;
     private static final int ADD_SIGNING_KEY = 22;
     private static final int REMOVE_SIGNING_KEY = 23;
+    private static final int PUT_HISTORY_POLICY = 40;
+    private static final int DELETE_HISTORY_POLICY = 41;
+    private static final int PURGE_HISTORY = 42;
 
     private OperationFormat() {}
 
     public static ByteWriter write(ByteWriter out, Operation operation) {
+        if (operation instanceof Edit edit) {
+            return edit.accept(new EditFormat(out));
+        }
         return operation instanceof DataOperation data
                 ? DataFormat.write(out, data)
                 : ((Administration) operation).accept(new Writer(out));
@@ -92,7 +103,10 @@ public final class OperationFormat {
             case FINISH_RESTORE_WITH_RULES ->
                 new Administration.FinishRestore(in.i64(), BackupTotals.readWithRules(in));
             case ABORT_RESTORE -> new Administration.AbortRestore(in.i64());
-            default -> DataFormat.read(tag, in);
+            case PUT_HISTORY_POLICY -> new Administration.PutHistoryPolicy(HistoryFormat.readPolicy(in));
+            case DELETE_HISTORY_POLICY -> new Administration.DeleteHistoryPolicy(HistoryFormat.readScope(in));
+            case PURGE_HISTORY -> new Administration.PurgeHistory(EntryFormat.readName(in));
+            default -> tag >= EditFormat.FIRST ? EditFormat.read(tag, in) : DataFormat.read(tag, in);
         };
     }
 
@@ -185,6 +199,21 @@ public final class OperationFormat {
             return totals.hasRules()
                     ? totals.write(out.u8(FINISH_RESTORE_WITH_RULES).i64(finish.restoreId()))
                     : totals.writeWithoutRules(out.u8(FINISH_RESTORE).i64(finish.restoreId()));
+        }
+
+        @Override
+        public ByteWriter putHistoryPolicy(Administration.PutHistoryPolicy put) {
+            return HistoryFormat.write(out.u8(PUT_HISTORY_POLICY), put.policy());
+        }
+
+        @Override
+        public ByteWriter deleteHistoryPolicy(Administration.DeleteHistoryPolicy delete) {
+            return HistoryFormat.write(out.u8(DELETE_HISTORY_POLICY), delete.prefix());
+        }
+
+        @Override
+        public ByteWriter purgeHistory(Administration.PurgeHistory purge) {
+            return EntryFormat.writeName(out.u8(PURGE_HISTORY), purge.at());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.concord.core.command;
 
+import io.concord.core.model.Reason;
 import io.concord.core.model.Author;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Limits;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param firstMillis time of the first attempt in the cluster's time, as far as the submitter knew it
  * @param leases the author's permissions for leases, as the submitter knew them
  * @param rulesRevision revision of the access rules that allowed the write; if the rules have changed since, the write is refused
+ * @param reason why the author makes the write, for the history; empty for none
  */
 public record Origin(
         Author author,
@@ -26,13 +28,20 @@ public record Origin(
         long timeMillis,
         long firstMillis,
         LeasePermissions leases,
-        long rulesRevision) {
+        long rulesRevision,
+        String reason) {
     public Origin {
+        Reason.check(reason);
         Limits.requireTime(timeMillis);
         Limits.requireTime(firstMillis);
         if (rulesRevision < 0) {
             throw new InvalidValueException("revision of the rules is " + rulesRevision + "; the first is 0");
         }
+    }
+
+    /** Creates an origin without a reason. */
+    public Origin(Author author, Optional<Token> token, RequestId requestId, long timeMillis, long firstMillis, LeasePermissions leases, long rulesRevision) {
+        this(author, token, requestId, timeMillis, firstMillis, leases, rulesRevision, "");
     }
 
     /** Creates an origin in a store that has never had access rules. */
@@ -69,6 +78,6 @@ public record Origin(
 
     /** Returns a copy that was allowed by another revision of the access rules. */
     public Origin by(long otherRulesRevision) {
-        return new Origin(author, token, requestId, timeMillis, firstMillis, leases, otherRulesRevision);
+        return new Origin(author, token, requestId, timeMillis, firstMillis, leases, otherRulesRevision, reason);
     }
 }

@@ -31,6 +31,8 @@ import java.util.List;
  * 31 restored:             totals of a backup without rules (see {@link BackupTotals}), i64 entries
  * 32 restore aborted:      bool existed
  * 33 restored with rules:  totals of a backup with rules, i64 entries, i32 rules left out
+ * 40 history changed:      bool existed, i64 dropped
+ * 41 edited:               i32 each: created, updated, deleted, unchanged
  * 64 and above:            refusals, see {@link RefusalFormat}
  * </pre>
  */
@@ -48,6 +50,8 @@ public final class OutcomeFormat {
     private static final int RESTORED = 31;
     private static final int RESTORE_ABORTED = 32;
     private static final int RESTORED_WITH_RULES = 33;
+    private static final int HISTORY_CHANGED = 40;
+    private static final int EDITED = 41;
 
     private OutcomeFormat() {}
 
@@ -60,6 +64,10 @@ public final class OutcomeFormat {
         }
         if (outcome instanceof Ticked ticked) {
             return out.u8(TICKED).i64(ticked.revision()).bool(ticked.more());
+        }
+        if (outcome instanceof Edited edited) {
+            out.u8(EDITED).i64(edited.revision()).i32(edited.created()).i32(edited.updated());
+            return out.i32(edited.deleted()).i32(edited.unchanged());
         }
         if (outcome instanceof Batched batched) {
             out.u8(BATCHED).i64(batched.revision()).u16(batched.replies().size());
@@ -106,6 +114,8 @@ public final class OutcomeFormat {
             case RESTORE_ABORTED -> new AdministrationOutcome.RestoreAborted(in.i64(), in.bool());
             case RESTORED_WITH_RULES ->
                 new AdministrationOutcome.Restored(in.i64(), BackupTotals.readWithRules(in), in.i64(), in.i32());
+            case HISTORY_CHANGED -> new AdministrationOutcome.HistoryChanged(in.i64(), in.bool(), in.i64());
+            case EDITED -> new Edited(in.i64(), in.i32(), in.i32(), in.i32(), in.i32());
             default -> tag < RefusalFormat.FIRST ? DataOutcomeFormat.read(tag, in) : RefusalFormat.read(tag, in);
         };
     }
@@ -168,6 +178,11 @@ public final class OutcomeFormat {
             return totals.write(head(RESTORED_WITH_RULES, restored))
                     .i64(restored.entries())
                     .i32(restored.rulesLeftOut());
+        }
+
+        @Override
+        public ByteWriter historyChanged(AdministrationOutcome.HistoryChanged changed) {
+            return head(HISTORY_CHANGED, changed).bool(changed.existed()).i64(changed.dropped());
         }
 
         @Override

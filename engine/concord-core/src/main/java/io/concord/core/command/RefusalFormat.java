@@ -21,7 +21,8 @@ import java.util.List;
  * 67 lease missing:        i64 id
  * 68 not a number:         i64 entry revision
  * 69 quota exceeded:       u8 quota (0 entries, 1 bytes, 2 namespaces, 3 leases, 4 answer bytes, 5 revocations, 6 rules,
- *                            7 tokens, 8 leases of the author, 9 signing keys), i64 limit
+ *                            7 tokens, 8 leases of the author, 9 signing keys, 10 history policies, 11 changes of an edit,
+ *                            12 bytes of an edit), i64 limit
  * 70 step refused:         bool succeeded, u16 step, refusal
  * 71 deadline passed
  * 72 request id reused
@@ -35,6 +36,8 @@ import java.util.List;
  * 85 restore occupied:     i64 restore id
  * 86 store not empty:      i64 entries, i32 namespaces
  * 87 restore invalid:      i64 restore id, u8 defect (0 sequence, 1 record, 2 totals, 3 overtaken), i64 sequence
+ * 90 edit refused:         u8 obstacle (0 no history, 1 too old, 2 no change, 3 changed, 4 ended, 5 exists, 6 invalid key),
+ *                            string namespace, string key or prefix, i64 revision, i64 ms since the epoch
  * </pre>
  */
 final class RefusalFormat {
@@ -60,6 +63,7 @@ final class RefusalFormat {
     private static final int RESTORE_OCCUPIED = 85;
     private static final int STORE_NOT_EMPTY = 86;
     private static final int RESTORE_INVALID = 87;
+    private static final int EDIT_REFUSED = 90;
 
     /** The quotas by their numbers in the format. */
     private static final List<Quota> QUOTAS = List.of(
@@ -72,7 +76,12 @@ final class RefusalFormat {
             Quota.RULES,
             Quota.TOKENS,
             Quota.LEASES_OF_AUTHOR,
-            Quota.SIGNING_KEYS);
+            Quota.SIGNING_KEYS,
+            Quota.HISTORY_POLICIES,
+            Quota.EDIT_CHANGES,
+            Quota.EDIT_BYTES);
+
+    private static final List<Refusal.Obstacle> OBSTACLES = List.of(Refusal.Obstacle.values());
 
     /** The defects by their numbers in the format. */
     private static final List<RestoreDefect> DEFECTS =
@@ -115,6 +124,8 @@ final class RefusalFormat {
             case RESTORE_INVALID ->
                 new AdministrationRefusal.RestoreInvalid(
                         in.i64(), in.i64(), readOf(DEFECTS, "defect of a restore", in), in.i64());
+            case EDIT_REFUSED ->
+                new Refusal.EditRefused(in.i64(), readOf(OBSTACLES, "obstacle", in), new Namespace(in.string()), in.string(), in.i64(), in.i64());
             default -> throw FormatException.unknownTag("outcome", tag);
         };
     }
@@ -196,6 +207,13 @@ final class RefusalFormat {
         @Override
         public ByteWriter rulesChanged(Refusal.RulesChanged changed) {
             return head(RULES_CHANGED, changed).i64(changed.rulesRevision());
+        }
+
+        @Override
+        public ByteWriter editRefused(Refusal.EditRefused refused) {
+            head(EDIT_REFUSED, refused).u8(OBSTACLES.indexOf(refused.obstacle()));
+            out.string(refused.namespace().name()).string(refused.key());
+            return out.i64(refused.pointRevision()).i64(refused.pointMillis());
         }
 
         @Override

@@ -11,6 +11,9 @@ public final class FormatLevel {
     /** The level of all formats that existed before levels were introduced. A member that announces no level reads this one. */
     public static final int FIRST = 1;
 
+    /** The level from which a cluster keeps history, and takes undos, imports and copies. */
+    public static final int HISTORY = 2;
+
     /** The highest level that fits into its field in the formats. */
     public static final int MAX = 0xFFFF;
 

@@ -12,6 +12,9 @@ public sealed interface ChangeEvent {
     /** The revision of the commit that made the change. */
     long revision();
 
+    /** Returns the entry before the change; empty if the key did not exist. */
+    Optional<Entry> replaced();
+
     <R> R accept(Handler<R> handler);
 
     /** An entry was written: created, or replaced if there is a previous one. */
@@ -24,6 +27,11 @@ public sealed interface ChangeEvent {
         @Override
         public long revision() {
             return entry.revision();
+        }
+
+        @Override
+        public Optional<Entry> replaced() {
+            return previous;
         }
 
         @Override
@@ -44,6 +52,11 @@ public sealed interface ChangeEvent {
         }
 
         @Override
+        public Optional<Entry> replaced() {
+            return Optional.of(previous);
+        }
+
+        @Override
         public <R> R accept(Handler<R> handler) {
             return handler.entryDeleted(this);
         }
@@ -54,6 +67,11 @@ public sealed interface ChangeEvent {
         @Override
         public Key key() {
             return previous.key();
+        }
+
+        @Override
+        public Optional<Entry> replaced() {
+            return Optional.of(previous);
         }
 
         @Override

@@ -70,6 +70,24 @@ public final class Limits {
     public static final int KEY_PATTERN_BYTES_MAX = 2048;
     public static final int GROUP_BYTES_MAX = 255;
 
+    public static final int REASON_BYTES_MAX = 1024;
+    public static final int HISTORY_POLICIES_MAX = 256;
+
+    /** Maximum number of changes that the history keeps of one commit. After a larger one, the policies concerned begin anew. */
+    public static final int HISTORY_COMMIT_CHANGES_MAX = 50_000;
+
+    /** Maximum number of entries that one undo, import, copy or move changes. A moved entry counts twice. */
+    public static final int EDIT_CHANGES_MAX = 20_000;
+
+    /** Maximum total size of the values that one undo, copy or move writes. */
+    public static final int EDIT_BYTES_MAX = 64 * 1024 * 1024;
+
+    /** Maximum number of entries in one request for an import. */
+    public static final int IMPORT_ENTRIES_MAX = 10_000;
+
+    /** Maximum total size of the keys, values, content types and tags in one request for an import. A single entry may be larger. */
+    public static final int IMPORT_BYTES_MAX = 8 * 1024 * 1024;
+
     private Limits() {}
 
     /** Returns the time to live if it is valid: 1 ms to {@link #TTL_MILLIS_MAX}. */

@@ -81,7 +81,13 @@ public sealed interface Refusal extends Outcome {
         /** Keys that sign or verify the tokens that Concord issues. */
         SIGNING_KEYS,
         /** Leases of the author. */
-        LEASES_OF_AUTHOR
+        LEASES_OF_AUTHOR,
+        /** History policies of the store. */
+        HISTORY_POLICIES,
+        /** Entries that one edit changes. */
+        EDIT_CHANGES,
+        /** Bytes of the values that one edit writes. */
+        EDIT_BYTES
     }
 
     /** The command would exceed a limit. */
@@ -151,6 +157,36 @@ public sealed interface Refusal extends Outcome {
         }
     }
 
+    /** The reason for an {@link EditRefused}, and the meaning of its point. The formats store the position of a constant. */
+    enum Obstacle {
+        /** No policy keeps history. */
+        NO_HISTORY,
+        /** The history begins only at the point. */
+        TOO_OLD,
+        /** The history has no such change of the entry. */
+        NO_CHANGE,
+        /** The entry was changed again at the point. */
+        CHANGED,
+        /** The version of the point has expired, or its lease has ended. */
+        ENDED,
+        /** The target of a copy has other contents, written at the point. */
+        EXISTS,
+        /** The key of the copy would be empty or too long. */
+        INVALID_KEY
+    }
+
+    /**
+     * An undo, a copy or a question about the past was refused because of one key or prefix.
+     *
+     * @param pointMillis since the epoch
+     */
+    record EditRefused(long revision, Obstacle obstacle, Namespace namespace, String key, long pointRevision, long pointMillis) implements Refusal {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.editRefused(this);
+        }
+    }
+
     /** A refusal that only administration has. Its types are in {@code io.concord.core.command}, which clients do not have. */
     non-sealed interface OfAdministration extends Refusal {
         @Override
@@ -184,6 +220,8 @@ public sealed interface Refusal extends Outcome {
         R tokenRevoked(TokenRevoked tokenRevoked);
 
         R rulesChanged(RulesChanged rulesChanged);
+
+        R editRefused(EditRefused editRefused);
 
         R ofAdministration(OfAdministration refusal);
     }

@@ -54,6 +54,9 @@ public final class Headers {
      */
     public static final String FENCE = "Concord-Fence";
 
+    /** The reason for a write, which the history keeps: UTF-8, in which any byte may be percent-encoded. */
+    public static final String REASON = "Concord-Reason";
+
     /** The id of the last event that a watcher received (WHATWG HTML §9.2). The watch continues after that revision. */
     public static final String LAST_EVENT_ID = "Last-Event-ID";
 

@@ -56,6 +56,30 @@ public final class QueryParameters {
     /** {@code true}: returns what a transaction would do, without changing anything. */
     public static final String DRY_RUN = "dry-run";
 
+    /** The revision at which to read an entry, or the commit to show or to undo. */
+    public static final String REVISION = "revision";
+
+    /** The revision after which the entries of an undo must not have changed. */
+    public static final String UNCHANGED_SINCE = "unchanged-since";
+
+    /** The prefix below which an import deletes all entries that it does not have. */
+    public static final String PRUNE = "prune";
+
+    /** The namespace that receives a copy. */
+    public static final String TO_NAMESPACE = "to-namespace";
+
+    /** Whether a copy may replace entries. */
+    public static final String OVERWRITE = "overwrite";
+
+    /** The number of versions that a history policy keeps of each entry. */
+    public static final String VERSIONS = "versions";
+
+    /** How long a history policy keeps a replaced version. */
+    public static final String AGE = "age";
+
+    /** Whether a backup has the history. */
+    public static final String HISTORY = "history";
+
     /** The name of a namespace, if the path does not contain it. */
     public static final String NAMESPACE = "namespace";
 

@@ -23,6 +23,16 @@ public final class Routes {
     /** Atomic transactions: comparisons, and the steps for each result. */
     public static final String TRANSACTIONS = "/v1/txn";
 
+    /** The versions of a key or a prefix. These routes take the key in the query, because a key may end in any text. */
+    public static final String HISTORY = "/v1/history";
+
+    public static final String HISTORY_POLICIES = "/v1/history/policies";
+    public static final String DIFF = "/v1/diff";
+    public static final String UNDO = "/v1/undo";
+    public static final String IMPORT = "/v1/import";
+    public static final String COPY = "/v1/copy";
+    public static final String MOVE = "/v1/move";
+
     /** All leases; one lease is {@code /v1/leases/{id}}. */
     public static final String LEASES = "/v1/leases";
 

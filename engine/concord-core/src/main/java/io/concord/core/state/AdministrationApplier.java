@@ -1,5 +1,7 @@
 package io.concord.core.state;
 
+import java.util.function.Consumer;
+import io.concord.core.history.Point;
 import io.concord.core.access.StoredRule;
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
@@ -104,6 +106,40 @@ final class AdministrationApplier implements Administration.Handler<Outcome> {
         return precondition.holdsAt(revision)
                 ? null
                 : new Refusal.PreconditionFailed(draft.revisionBefore(), revision, Optional.empty());
+    }
+
+    @Override
+    public Outcome putHistoryPolicy(Administration.PutHistoryPolicy put) {
+        var policies = draft.history().policies();
+        boolean existed = policies.has(put.policy().scope());
+        if (!existed && policies.ascending().size() >= Limits.HISTORY_POLICIES_MAX) {
+            return new Refusal.QuotaExceeded(draft.revisionBefore(), Refusal.Quota.HISTORY_POLICIES, Limits.HISTORY_POLICIES_MAX);
+        }
+        return changeHistory(existed, retention -> retention.put(put.policy(), now()));
+    }
+
+    @Override
+    public Outcome deleteHistoryPolicy(Administration.DeleteHistoryPolicy delete) {
+        return draft.history().policies().has(delete.prefix())
+                ? changeHistory(true, retention -> retention.delete(delete.prefix(), now()))
+                : new AdministrationOutcome.HistoryChanged(draft.revision(), false, 0);
+    }
+
+    @Override
+    public Outcome purgeHistory(Administration.PurgeHistory purge) {
+        int versions = draft.before().past().versions(purge.at()).size();
+        draft.purge(purge.at());
+        return new AdministrationOutcome.HistoryChanged(draft.revision(), versions > 0, Math.max(0, versions - 1));
+    }
+
+    private Outcome changeHistory(boolean existed, Consumer<Retention> change) {
+        draft.changeHistory(change);
+        long dropped = draft.before().past().size() - draft.history().newestFirst().size();
+        return new AdministrationOutcome.HistoryChanged(draft.revision(), existed, dropped);
+    }
+
+    private Point now() {
+        return new Point(draft.revisionBefore(), draft.moment().writtenMillis());
     }
 
     @Override

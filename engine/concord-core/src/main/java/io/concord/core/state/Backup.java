@@ -8,14 +8,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Writes a view as a backup: entries, namespaces, leases, revocations and access rules. A backup has no history, remembered
+ * Writes a view as a backup: entries, namespaces, leases, revocations, access rules and history. A backup has no recent commits, remembered
  * requests, issued tokens or signing keys.
  */
 final class Backup {
     private Backup() {}
 
-    static BackupTotals write(KeyspaceView view, BackupHeader header, OutputStream out) throws IOException {
-        var backup = BackupWriter.begin(out, header);
+    static BackupTotals write(KeyspaceView view, History history, BackupHeader header, OutputStream out) throws IOException {
+        var backup = history.isStarted() ? BackupWriter.beginWithHistory(out, header) : BackupWriter.begin(out, header);
         for (var lease : view.allLeases()) {
             backup.write(new BackupRecord.Lease(lease.id(), lease.ttlMillis(), lease.deadlineMillis(), lease.owner()));
         }
@@ -24,6 +24,12 @@ final class Backup {
         }
         for (var stored : view.rules()) {
             backup.write(new BackupRecord.Rule(stored.rule()));
+        }
+        if (history.isStarted()) {
+            backup.write(new BackupRecord.Policies(history.policies().ascending()));
+            for (var change : history.changes()) {
+                backup.write(new BackupRecord.Kept(change));
+            }
         }
         for (var space : view.contents().spaces()) {
             backup.write(new BackupRecord.Space(space.getKey(), space.getValue().settings()));

@@ -1,5 +1,8 @@
 package io.concord.core.state;
 
+import java.util.Collections;
+import io.concord.core.model.EntryName;
+import io.concord.core.history.Scope;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
@@ -17,6 +20,9 @@ sealed interface Change {
 
     Iterator<ChangeEvent> events();
 
+    /** Returns the events of a scope, without a look at the others. */
+    Iterator<ChangeEvent> events(Scope scope);
+
     /** Returns the approximate memory that this change retains, in bytes. */
     long bytes();
 
@@ -31,6 +37,11 @@ sealed interface Change {
         @Override
         public Iterator<ChangeEvent> events() {
             return List.of(event).iterator();
+        }
+
+        @Override
+        public Iterator<ChangeEvent> events(Scope scope) {
+            return scope.contains(new EntryName(event.namespace(), event.key())) ? events() : Collections.emptyIterator();
         }
 
         @Override
@@ -92,7 +103,17 @@ sealed interface Change {
             implements Change {
         @Override
         public Iterator<ChangeEvent> events() {
-            var entries = removed.iterator();
+            return eventsOf(removed);
+        }
+
+        @Override
+        public Iterator<ChangeEvent> events(Scope scope) {
+            return eventsOf(removed.dropWhile(key -> scope.beginsAfter(new EntryName(namespace, key)))
+                    .takeWhile(key -> scope.contains(new EntryName(namespace, key))));
+        }
+
+        private Iterator<ChangeEvent> eventsOf(PersistentMap<Key, Entry> part) {
+            var entries = part.iterator();
             return new Iterator<>() {
                 @Override
                 public boolean hasNext() {

@@ -80,8 +80,12 @@ final class CommandApplier implements Command.Handler<Transition> {
 
     @Override
     public Transition tick(Command.Tick tick) {
-        var draft = new Draft(before, new Draft.Moment(timeMillis, Author.CONCORD, clockMillis, LeasePermissions.OWN));
+        var draft = new Draft(before, new Draft.Moment(timeMillis, Author.CONCORD, clockMillis, LeasePermissions.OWN, ""));
         long reached = new Expiration(draft).passTo(timeMillis);
+        draft.changeHistory(retention -> {
+            tick.historyBytesMax().ifPresent(retention::limit);
+            retention.expire(reached);
+        });
         var requests = before.requests().withoutOlderThan(reached - RequestMemory.REMEMBER_MILLIS);
         return finished(draft, requests, reached, new Ticked(draft.revision(), reached < timeMillis));
     }
@@ -115,7 +119,7 @@ final class CommandApplier implements Command.Handler<Transition> {
 
     private Draft.Moment momentOf(Command.Write write) {
         var origin = write.origin();
-        return new Draft.Moment(timeMillis, origin.author(), write.timeMillis(), origin.leases());
+        return new Draft.Moment(timeMillis, origin.author(), write.timeMillis(), origin.leases(), origin.reason());
     }
 
     private Transition finished(Draft draft, RequestMemory requests, long reachedMillis, Outcome outcome) {

@@ -73,6 +73,10 @@ public final class Commit implements Iterable<ChangeEvent> {
         };
     }
 
+    List<Change> changes() {
+        return changes;
+    }
+
     /** Returns the approximate memory that this commit retains, in bytes. */
     long bytes() {
         return bytes;

@@ -1,5 +1,6 @@
 package io.concord.core.state;
 
+import java.util.function.Consumer;
 import io.concord.core.access.Rules;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.model.Author;
@@ -34,6 +35,8 @@ final class Draft {
     private Restores restores;
     private @Nullable PendingRestore restored;
     private Tokens tokens;
+    private RecentCommits recentCommits;
+    private History history;
     private @Nullable Found found;
 
     /** The result of the last lookup, kept because several rules look up the same entry. */
@@ -46,8 +49,9 @@ final class Draft {
      * @param timeMillis in the cluster's time
      * @param writtenMillis when the command was first requested, since the epoch
      * @param leasePermissions what the author may do with leases
+     * @param reason given by the author; empty for none
      */
-    record Moment(long timeMillis, Author author, long writtenMillis, LeasePermissions leasePermissions) {
+    record Moment(long timeMillis, Author author, long writtenMillis, LeasePermissions leasePermissions, String reason) {
         /**
          * Returns the deadline of a lifetime that begins now. The times in the log are whole milliseconds, so the difference of
          * two of them may exceed the real time between them by almost 1 ms. The deadline is therefore 1 ms later, and nothing
@@ -67,6 +71,31 @@ final class Draft {
         this.rules = before.rules();
         this.restores = before.restores();
         this.tokens = before.allTokens();
+        this.recentCommits = before.recentCommits();
+        this.history = before.history();
+    }
+
+    /** Returns the state before the command. */
+    KeyspaceView before() {
+        return before;
+    }
+
+    /** Returns the history without the commit of this draft. */
+    History history() {
+        return history;
+    }
+
+    /** Makes no commit, because no entry changes. */
+    void changeHistory(Consumer<Retention> change) {
+        var retention = new Retention(history);
+        change.accept(retention);
+        history = retention.finish();
+    }
+
+    /** Drops the old values of an entry from the history and from the recent commits. */
+    void purge(EntryName name) {
+        changeHistory(retention -> retention.trim(name, 1));
+        recentCommits = recentCommits.without(name);
     }
 
     Moment moment() {
@@ -119,16 +148,24 @@ final class Draft {
         restores = others;
     }
 
-    /** Replaces all contents and leases by those of a restore. Nothing may have changed in this draft before. */
+    /**
+     * Replaces all contents and leases by those of a restore. Nothing may have changed in this draft before. The recent commits
+     * go, so that watchers that resume from before the restore learn that those events are gone.
+     */
     void restore(PendingRestore restore) {
         contents = restore.contents();
         leases = restore.leases();
+        history = restore.historyAfter(history);
+        recentCommits = RecentCommits.startingAt(bounds(), restore.head().revision() + 1);
         restored = restore;
     }
 
-    /** Removes existing entries without events, because no client has ever seen them. */
+    /** Removes entries that have expired during a restore. Only the history gets events, because no client has seen the entries. */
     void forget(Namespace namespace, PersistentMap<Key, Entry> removed) {
         contents = contents.with(namespace, space(namespace).without(removed));
+        List<Change> expired = List.of(new Change.ManyRemoved(namespace, removed, 0, revision(), Removal.EXPIRED));
+        var commit = new Commit(revision(), Author.CONCORD, moment.writtenMillis(), expired);
+        history = Recording.of(history, commit, moment, contents);
     }
 
     Tokens tokens() {
@@ -275,22 +312,12 @@ final class Draft {
                 rules,
                 tokens,
                 requests,
-                recentCommits(commits),
+                commits.isEmpty() ? recentCommits : recentCommits.with(commits.get(0)),
+                commits.isEmpty() ? history : Recording.of(history, commits.get(0), moment, contents),
                 revision(),
                 clock,
                 timeMillis,
                 restores);
-    }
-
-    /**
-     * Returns the recent commits after the command. A restore drops them, so that watchers that resume from before the restore learn
-     * that those events are gone.
-     */
-    private RecentCommits recentCommits(List<Commit> commits) {
-        if (restored != null) {
-            return RecentCommits.startingAt(bounds(), revision() + 1);
-        }
-        return commits.isEmpty() ? before.recentCommits() : before.recentCommits().with(commits.get(0));
     }
 
     /** Returns the commit of all changes; empty if nothing was changed. */

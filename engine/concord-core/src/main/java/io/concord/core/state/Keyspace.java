@@ -1,5 +1,6 @@
 package io.concord.core.state;
 
+import io.concord.core.format.FormatLevel;
 import io.concord.core.command.Command;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
@@ -36,6 +37,16 @@ public final class Keyspace {
         var transition = CommandApplier.apply(view, entryMillis, command);
         view = transition.view();
         return transition.applied();
+    }
+
+    /**
+     * Tells the state the cluster's {@link FormatLevel} at the next entry of the log. All replicas must do so at the same entry,
+     * because the history begins there.
+     */
+    public void reach(int formatLevel) {
+        if (formatLevel >= FormatLevel.HISTORY && !view.history().isStarted()) {
+            view = view.withHistory();
+        }
     }
 
     /** Returns the state after the last applied command. Copies nothing. */

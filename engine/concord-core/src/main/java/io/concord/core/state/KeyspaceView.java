@@ -1,5 +1,8 @@
 package io.concord.core.state;
 
+import io.concord.core.command.Edit;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.Point;
 import io.concord.core.access.Rules;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupTotals;
@@ -43,6 +46,7 @@ public final class KeyspaceView {
     private final Tokens tokens;
     private final RequestMemory requests;
     private final RecentCommits recentCommits;
+    private final History history;
     private final long revision;
     private final long clockMillis;
     private final long timeMillis;
@@ -56,6 +60,7 @@ public final class KeyspaceView {
             Tokens tokens,
             RequestMemory requests,
             RecentCommits recentCommits,
+            History history,
             long revision,
             long clockMillis,
             long timeMillis,
@@ -67,6 +72,7 @@ public final class KeyspaceView {
         this.tokens = tokens;
         this.requests = requests;
         this.recentCommits = recentCommits;
+        this.history = history;
         this.revision = revision;
         this.clockMillis = clockMillis;
         this.timeMillis = timeMillis;
@@ -82,6 +88,7 @@ public final class KeyspaceView {
                 Tokens.NONE,
                 RequestMemory.empty(bounds),
                 RecentCommits.startingAt(bounds, 1),
+                History.NONE,
                 0,
                 0,
                 0,
@@ -193,8 +200,21 @@ public final class KeyspaceView {
 
     /** Returns the outcome that a transaction would have now. Changes and remembers nothing. */
     public Outcome evaluate(Transaction transaction, Author author, LeasePermissions leasePermissions) {
-        var draft = new Draft(this, new Draft.Moment(timeMillis, author, clockMillis, leasePermissions));
-        return transaction.accept(new OperationApplier(draft));
+        return transaction.accept(new OperationApplier(trial(author, leasePermissions)));
+    }
+
+    /** Returns the outcome and the changes that an edit would have now. Changes and remembers nothing. */
+    public Preview preview(Edit edit, Author author, LeasePermissions leasePermissions) {
+        return EditApplier.preview(edit, trial(author, leasePermissions));
+    }
+
+    private Draft trial(Author author, LeasePermissions leasePermissions) {
+        return new Draft(this, new Draft.Moment(timeMillis, author, clockMillis, leasePermissions, ""));
+    }
+
+    /** Returns the earlier states, as far as the history has them. */
+    public Past past() {
+        return new Past(this);
     }
 
     /** Returns the outcome of a request; empty if the request is unknown or no longer remembered. */
@@ -246,11 +266,11 @@ public final class KeyspaceView {
     }
 
     /**
-     * Returns the approximate memory of entries and leases in bytes, including those of a restore in progress. The recent commits and
+     * Returns the approximate memory of entries, leases and history in bytes, including those of a restore in progress. The recent commits and
      * the remembered requests are not included: they are bounded, and deleting entries does not make them smaller.
      */
     public long memoryBytes() {
-        return memoryBytes(contents) + leases.memoryBytes() + restores.memoryBytes();
+        return memoryBytes(contents) + leases.memoryBytes() + history.bytes() + restores.memoryBytes();
     }
 
     static long memoryBytes(Contents contents) {
@@ -264,9 +284,14 @@ public final class KeyspaceView {
         return Optional.ofNullable(restores.underWay()).map(RestoreProgress::of);
     }
 
-    /** Writes a backup of the contents, record by record. */
+    /** Writes a backup of the contents and the history, record by record. */
     public BackupTotals backUp(OutputStream out, BackupHeader header) throws IOException {
-        return Backup.write(this, header, out);
+        return Backup.write(this, history, header, out);
+    }
+
+    /** Like {@link #backUp}, but in the version without history, which all releases read. */
+    public BackupTotals backUpWithoutHistory(OutputStream out, BackupHeader header) throws IOException {
+        return Backup.write(this, History.NONE, header, out);
     }
 
     /** Writes a snapshot, entry by entry, and flushes the stream, which stays open. */
@@ -296,6 +321,10 @@ public final class KeyspaceView {
         return contents;
     }
 
+    History history() {
+        return history;
+    }
+
     Leases allLeases() {
         return leases;
     }
@@ -322,6 +351,16 @@ public final class KeyspaceView {
 
     /** Returns the same state at a later wall-clock time. */
     KeyspaceView at(long laterClockMillis) {
+        return with(history, laterClockMillis);
+    }
+
+    /** Returns the same state with the default policies, whose history begins now. */
+    KeyspaceView withHistory() {
+        var now = revision == 0 ? Point.BEGINNING : new Point(revision, clockMillis);
+        return with(History.of(HistoryPolicy.DEFAULTS, now, history.bytesMax()), clockMillis);
+    }
+
+    private KeyspaceView with(History otherHistory, long laterClockMillis) {
         return new KeyspaceView(
                 contents,
                 leases,
@@ -330,6 +369,7 @@ public final class KeyspaceView {
                 tokens,
                 requests,
                 recentCommits,
+                otherHistory,
                 revision,
                 laterClockMillis,
                 timeMillis,

@@ -1,5 +1,6 @@
 package io.concord.core.state;
 
+import io.concord.core.command.Edit;
 import io.concord.core.command.Administration;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.model.Limits;
@@ -22,6 +23,9 @@ final class OperationApplier extends StepApplier {
     }
 
     static Outcome apply(Operation operation, Draft draft) {
+        if (operation instanceof Edit edit) {
+            return edit.accept(new EditApplier(draft));
+        }
         return operation instanceof DataOperation data
                 ? data.accept(new OperationApplier(draft))
                 : ((Administration) operation).accept(new AdministrationApplier(draft));

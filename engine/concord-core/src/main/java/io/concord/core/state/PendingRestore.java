@@ -1,5 +1,7 @@
 package io.concord.core.state;
 
+import io.concord.core.history.Point;
+import io.concord.core.history.StoredPolicy;
 import io.concord.core.access.Rules;
 import io.concord.core.backup.BackupTally;
 
@@ -17,6 +19,7 @@ import io.concord.core.backup.BackupTally;
  * @param leaseIds the new id of each lease by its id in the backup
  * @param rules the access rules of the backup. They get the revision of the restore, which no rules had before, so that every
  *     write that was authorised by older rules is authorised again
+ * @param history the history of the backup; it is not started if the backup has none
  */
 record PendingRestore(
         long id,
@@ -29,7 +32,8 @@ record PendingRestore(
         Leases leases,
         PersistentMap<Long, Long> leaseIds,
         Revocations revocations,
-        Rules rules) {
+        Rules rules,
+        History history) {
     /** Maximum time between two parts. */
     static final long TIMEOUT_MILLIS = 120_000;
 
@@ -56,8 +60,25 @@ record PendingRestore(
             long firstLeaseId,
             boolean force) {}
 
+    PendingRestore with(History other) {
+        return new PendingRestore(
+                id, head, deadlineMillis, sequence, tally, writtenMillis, contents, leases, leaseIds, revocations, rules, other);
+    }
+
+    /** Returns the history after the restore. A backup without one leaves the store its policies, which begin anew. */
+    History historyAfter(History present) {
+        if (!history.isStarted() && !present.isStarted()) {
+            return present;
+        }
+        var policies = present.policies().ascending().stream().map(StoredPolicy::policy).toList();
+        var retention = new Retention(
+                history.isStarted() ? history : History.of(policies, new Point(head.revision(), writtenMillis), present.bytesMax()));
+        retention.limit(present.bytesMax());
+        return retention.finish();
+    }
+
     /** Returns the approximate memory of the restore, in bytes. */
     long memoryBytes() {
-        return KeyspaceView.memoryBytes(contents) + leases.memoryBytes();
+        return KeyspaceView.memoryBytes(contents) + leases.memoryBytes() + history.bytes();
     }
 }

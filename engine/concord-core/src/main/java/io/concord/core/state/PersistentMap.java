@@ -103,6 +103,16 @@ final class PersistentMap<K extends Comparable<? super K>, V> implements Iterabl
         return new SimpleImmutableEntry<>(key(at), value(at));
     }
 
+    /** Returns the value of the least key. The map must not be empty. */
+    V first() {
+        return height == 0 ? value(0) : child(0).first();
+    }
+
+    /** Returns the value of the greatest key. The map must not be empty. */
+    V last() {
+        return height == 0 ? value(width() - 1) : child(width() - 1).last();
+    }
+
     @Nullable V get(K key) {
         var node = this;
         while (node.height > 0) {

@@ -1,5 +1,7 @@
 package io.concord.core.state;
 
+import io.concord.core.model.EntryName;
+import io.concord.core.history.Scope;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
@@ -95,6 +97,20 @@ public final class RecentCommits {
             entries = at(undone).undo(namespace, entries);
         }
         return entries;
+    }
+
+    /** Drops the newest commit that has changed an entry, and all commits before it. */
+    RecentCommits without(EntryName name) {
+        var scope = Scope.of(name);
+        long newest = commits.next() - 1;
+        while (newest >= oldestRevision() && at(newest).changes().stream().noneMatch(change -> change.events(scope).hasNext())) {
+            newest--;
+        }
+        var rest = startingAt(bounds, newest + 1);
+        for (var commit : from(newest + 1)) {
+            rest = rest.with(commit);
+        }
+        return rest;
     }
 
     private RecentCommits withoutOldest() {

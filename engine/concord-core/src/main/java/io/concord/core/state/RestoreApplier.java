@@ -60,7 +60,8 @@ final class RestoreApplier {
                 Leases.afterId(firstLeaseId - 1),
                 PersistentMap.empty(),
                 Revocations.NONE,
-                Rules.of(head.revision(), List.of()));
+                Rules.of(head.revision(), List.of()),
+                History.NONE);
         draft.replace(draft.restores().with(restore));
         return new AdministrationOutcome.RestoreUnderWay(draft.revision(), restore.id(), 0);
     }
@@ -73,7 +74,7 @@ final class RestoreApplier {
         if (part.sequence() != restore.sequence()) {
             return invalid(restore, AdministrationRefusal.RestoreDefect.SEQUENCE);
         }
-        var staging = new RestoreStaging(restore);
+        var staging = new RestoreStaging(restore, draft.history().bytesMax());
         var grown = staging.take(part.records(), draft.moment().deadlineAfter(PendingRestore.TIMEOUT_MILLIS));
         var overLimit = staging.overLimit(draft.revisionBefore());
         if (overLimit != null) {

@@ -1,5 +1,8 @@
 package io.concord.core.state;
 
+import io.concord.core.history.KeptChange;
+import java.util.Optional;
+import io.concord.core.history.Stamp;
 import io.concord.core.access.Rules;
 import io.concord.core.access.StoredRule;
 import io.concord.core.backup.BackupRecord;
@@ -24,6 +27,8 @@ final class RestoreStaging implements BackupRecord.Handler<Boolean> {
     private final PendingRestore before;
     private final List<Revocation> revocations = new ArrayList<>();
     private final List<StoredRule> rules = new ArrayList<>();
+    private final long historyBytesMax;
+    private @Nullable Retention history;
     private BackupTally tally;
     private Contents contents;
     private Leases leases;
@@ -31,7 +36,10 @@ final class RestoreStaging implements BackupRecord.Handler<Boolean> {
     private long writtenMillis;
     private long lastRevocationId;
 
-    RestoreStaging(PendingRestore before) {
+    /** @param historyBytesMax the store's share of memory for history; older changes of the backup are dropped */
+    RestoreStaging(PendingRestore before, long historyBytesMax) {
+        this.historyBytesMax = historyBytesMax;
+        this.history = before.history().isStarted() ? new Retention(before.history()) : null;
         this.before = before;
         this.tally = before.tally();
         this.contents = before.contents();
@@ -61,7 +69,8 @@ final class RestoreStaging implements BackupRecord.Handler<Boolean> {
                 leases,
                 leaseIds,
                 Revocations.afterId(lastRevocationId, revocations),
-                Rules.of(before.head().revision(), rules));
+                Rules.of(before.head().revision(), rules),
+                history == null ? History.NONE : history.finish());
     }
 
     /** Returns the refusal of a restore that exceeds a limit of every store; null if it does not. */
@@ -110,6 +119,37 @@ final class RestoreStaging implements BackupRecord.Handler<Boolean> {
     public Boolean rule(BackupRecord.Rule rule) {
         rules.add(new StoredRule(rule.rule(), before.head().revision()));
         return rules.size() <= Limits.RULES_MAX;
+    }
+
+    @Override
+    public Boolean policies(BackupRecord.Policies policies) {
+        if (history != null) {
+            return false;
+        }
+        history = new Retention(History.empty(true, historyBytesMax));
+        return policies.all().stream().allMatch(history::restore);
+    }
+
+    /** A change keeps its revision, which is earlier than that of the restore. Its age continues from the backup. */
+    @Override
+    public Boolean kept(BackupRecord.Kept kept) {
+        var change = kept.change();
+        var stamp = change.stamp();
+        var head = before.head();
+        long timeMillis = head.beginMillis() - Math.max(0, head.backupTimeMillis() - stamp.timeMillis());
+        var entry = change.before().flatMap(old -> old.lifetime().hasLease()
+                ? Optional.ofNullable(here(old.lifetime())).map(old::with)
+                : Optional.of(old));
+        return history != null
+                && change.revision() <= head.backupRevision()
+                && history.add(new KeptChange(
+                        change.name(),
+                        new Stamp(stamp.point(), timeMillis, stamp.author(), stamp.reason(), stamp.size()),
+                        change.kind(),
+                        entry.or(change::before),
+                        change.since(),
+                        // The lease has ended, and its id may mean another lease here.
+                        entry.isEmpty() ? 0 : change.leftMillis()));
     }
 
     @Override

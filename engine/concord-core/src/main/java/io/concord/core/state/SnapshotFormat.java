@@ -17,11 +17,11 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The binary format of a snapshot. Numbers are big-endian; a string is a u16 length and UTF-8; bytes are an i32 length and the
- * bytes; a frame is an i32 length and its content. Version 4:
+ * bytes; a frame is an i32 length and its content. Version 5:
  *
  * <pre>
  * 8 bytes  magic: CNCDSNAP
- * u8       format version: 4
+ * u8       format version: 5
  * frame    header: i64 revision, i64 clock ms, i64 time ms, i64 forgotten up to ms (-1 none), i64 last lease id,
  *            i64 oldest revision of the recent commits, i32 requests, i32 leases, i32 namespaces, i32 commits,
  *            i64 last revocation id, i32 revocations, i64 revision of the rules, i32 rules, i32 tokens,
@@ -44,12 +44,16 @@ import java.nio.charset.StandardCharsets;
  *              i32 revocations, i32 namespaces
  *   frame    for each restored lease, by ascending id in the backup: i64 that id, then the lease as above
  *   frame    for each restored revocation, rule, and namespace with its entries, as above
+ * frame    history: bool started, i64 bytes max, i32 policies, i32 changes; followed by
+ *   frame    for each policy, by ascending namespace and prefix (see {@link io.concord.core.history.HistoryFormat})
+ *   frame    for each kept change, by ascending name and revision
+ * frame    if a restore is in progress: its history, as above
  * i32      CRC32C (RFC 3720) of all bytes before it
  * </pre>
  *
  * <p>{@link EntryFormat} describes entries, authors and settings, and {@link OutcomeFormat} describes outcomes. Each state has
- * exactly one snapshot, so the SHA-256 of the snapshot is the digest of the state. Earlier versions were never released and
- * cannot be read.
+ * exactly one snapshot, so the SHA-256 of the snapshot is the digest of the state. Version 4 has no frames of the
+ * history. Earlier versions were never released and cannot be read.
  */
 final class SnapshotFormat {
     static final byte[] MAGIC = "CNCDSNAP".getBytes(StandardCharsets.US_ASCII);

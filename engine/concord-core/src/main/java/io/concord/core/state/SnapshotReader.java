@@ -48,7 +48,7 @@ final class SnapshotReader {
     }
 
     private KeyspaceView read(FormatVersions known) throws IOException {
-        readPreamble(known);
+        int version = readPreamble(known);
         var frame = readFrame();
         var header = SnapshotFormat.Header.read(frame);
         frame.expectEnd();
@@ -61,6 +61,14 @@ final class SnapshotReader {
         var contents = readContents(header, leases);
         var recentCommits = readRecentCommits(header);
         var restores = readRestores();
+        var history = History.NONE;
+        if (version >= HistoryFrames.SNAPSHOT_VERSION) {
+            history = HistoryFrames.read(this::readFrame, header.revision());
+            var restore = restores.underWay();
+            if (restore != null) {
+                restores = restores.with(restore.with(HistoryFrames.read(this::readFrame, restore.head().revision())));
+            }
+        }
         readTrailer();
         return new KeyspaceView(
                 contents,
@@ -70,17 +78,18 @@ final class SnapshotReader {
                 tokens,
                 requests,
                 recentCommits,
+                history,
                 header.revision(),
                 header.clockMillis(),
                 header.timeMillis(),
                 restores);
     }
 
-    private void readPreamble(FormatVersions known) throws IOException {
+    private int readPreamble(FormatVersions known) throws IOException {
         if (!Arrays.equals(readBytes(SnapshotFormat.MAGIC.length), SnapshotFormat.MAGIC)) {
             throw new FormatException("snapshot does not begin with CNCDSNAP; this is not a snapshot of Concord");
         }
-        new ByteReader(SnapshotFormat.NAME, readBytes(1)).version(known, Format.SNAPSHOT);
+        return new ByteReader(SnapshotFormat.NAME, readBytes(1)).version(known, Format.SNAPSHOT);
     }
 
     private void check(SnapshotFormat.Header header) {
@@ -333,7 +342,8 @@ final class SnapshotReader {
                 leases,
                 leaseIds,
                 revocations,
-                stagedRules);
+                stagedRules,
+                History.NONE);
     }
 
     private void readTrailer() throws IOException {
@@ -370,7 +380,7 @@ final class SnapshotReader {
         return last == null || last.compareTo(next) < 0;
     }
 
-    private static void require(boolean holds, String violation) {
+    static void require(boolean holds, String violation) {
         if (!holds) {
             throw new FormatException("snapshot has " + violation);
         }

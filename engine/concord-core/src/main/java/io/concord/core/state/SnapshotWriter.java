@@ -69,6 +69,13 @@ final class SnapshotWriter {
             write(commit);
         }
         write(view.restores());
+        if (version >= HistoryFrames.SNAPSHOT_VERSION) {
+            HistoryFrames.write(view.history(), this::writeFrame);
+            var restore = view.restores().underWay();
+            if (restore != null) {
+                HistoryFrames.write(restore.history(), this::writeFrame);
+            }
+        }
         writeInt((int) out.getChecksum().getValue());
         out.flush();
     }

@@ -37,7 +37,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
             refusal = lifetimes.refusal(put.expiry());
         }
         if (refusal == null) {
-            refusal = quotaRefusal(put.at(), put.value(), put.tags());
+            refusal = quotaRefusal(draft, put.at(), put.value(), put.tags());
         }
         if (refusal != null) {
             return refusal;
@@ -166,7 +166,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
                 previous == null ? NUMBER_CONTENT_TYPE : previous.value().contentType();
         var value = Value.of(Long.toString(number).getBytes(StandardCharsets.US_ASCII), contentType);
         var tags = previous == null ? Tags.NONE : previous.tags();
-        var refusal = quotaRefusal(increment.at(), value, tags);
+        var refusal = quotaRefusal(draft, increment.at(), value, tags);
         if (refusal != null) {
             return refusal;
         }
@@ -205,7 +205,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
      * Returns the refusal of a write that would exceed a limit of the namespace, or null. An entry may always shrink, even if the
      * namespace is above its limit.
      */
-    private @Nullable Refusal quotaRefusal(EntryName at, Value value, Tags tags) {
+    static @Nullable Refusal quotaRefusal(Draft draft, EntryName at, Value value, Tags tags) {
         var space = draft.space(at.namespace());
         var settings = space.settings();
         var previous = draft.get(at);

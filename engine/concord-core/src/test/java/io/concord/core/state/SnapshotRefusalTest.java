@@ -145,7 +145,7 @@ class SnapshotRefusalTest {
                 .hasMessage("snapshot has more bytes of requests than the limit allows");
         assertThat(refusal(
                         finished(header(1, 1_000, 10, -1, 1, 1), namespace("default", 0), commit(1, 2), event, event)))
-                .hasMessage("snapshot has more history than the limit allows");
+                .hasMessage("snapshot has more recent commits than the limit allows");
     }
 
     @Test

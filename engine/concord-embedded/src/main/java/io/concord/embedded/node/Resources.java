@@ -1,5 +1,12 @@
 package io.concord.embedded.node;
 
+import io.concord.server.http.history.CopyResource;
+import io.concord.server.http.history.DiffResource;
+import io.concord.server.http.history.HistoryResource;
+import io.concord.server.http.history.ImportResource;
+import io.concord.server.http.history.MoveResource;
+import io.concord.server.http.history.PolicyResource;
+import io.concord.server.http.history.UndoResource;
 import io.concord.server.http.access.AuthzResource;
 import io.concord.server.http.access.RevocationResource;
 import io.concord.server.http.access.RuleResource;
@@ -62,6 +69,13 @@ final class Resources {
             RequestResource.class,
             TagResource.class,
             TransactionResource.class,
+            CopyResource.class,
+            DiffResource.class,
+            HistoryResource.class,
+            ImportResource.class,
+            MoveResource.class,
+            PolicyResource.class,
+            UndoResource.class,
             ElectionResource.class,
             LockResource.class,
             SemaphoreResource.class,

@@ -274,9 +274,9 @@ public final class Replica {
     }
 
     private void apply() {
-        var formatLevel = formatLevel();
         while (appliedIndex < consensus.commitIndex()) {
             for (var entry : storage.entries(appliedIndex + 1, consensus.commitIndex(), APPLY_BYTES)) {
+                int formatLevel = consensus.membershipAt(entry.index()).formatLevel();
                 machine.advance(entry.index(), entry.timeMillis(), formatLevel);
                 var answer = apply(entry);
                 appliedIndex = entry.index();

@@ -16,7 +16,7 @@ public interface TimedStateMachine extends StateMachine {
      * @param timeMillis the cluster's time of the entry: milliseconds since roughly the founding of the cluster. It never
      *     decreases, and between two entries it never advances by more than the real time, except for a fraction of a
      *     millisecond
-     * @param formatLevel the committed format level, which all members read
+     * @param formatLevel the format level at this entry, which all members read; it is the same on every member
      */
     void advance(long index, long timeMillis, int formatLevel);
 

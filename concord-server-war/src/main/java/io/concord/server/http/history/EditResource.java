@@ -1,0 +1,66 @@
+package io.concord.server.http.history;
+
+import java.util.concurrent.CompletionStage;
+import io.concord.core.command.Edit;
+import io.concord.core.command.Edited;
+import io.concord.server.http.entries.EntryResponses;
+import java.util.function.Function;
+import java.util.HashSet;
+import io.concord.server.service.HistoryService;
+import java.util.List;
+import io.concord.server.config.NodeConfig;
+import io.concord.server.http.entries.OutcomeJson;
+import io.concord.core.state.Preview;
+import io.concord.server.http.requests.Query;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.operation.Refusal;
+import io.concord.server.http.problems.RefusalProblems;
+import io.concord.server.http.requests.Requests;
+import jakarta.ws.rs.core.Response;
+import io.concord.server.http.entries.StoreResource;
+import io.concord.server.service.StoreService;
+import static io.concord.server.json.JsonFactory.JSON;
+/** Base class of the resources that change many entries in one commit. With {@code dry-run} they answer with the differences. */
+public abstract class EditResource extends StoreResource {
+    private static final String ABOUT = "the entry";
+
+    final HistoryService history;
+
+    EditResource(StoreService store, NodeConfig config) {
+        super(store, config);
+        this.history = new HistoryService(store);
+    }
+
+    /** Returns the query, with these parameters beside those of all edits. Refuses a caller without any permission. */
+    final Query editQuery(String... more) {
+        var known = new HashSet<>(List.of(QueryParameters.NAMESPACE, QueryParameters.DRY_RUN, QueryParameters.TIMEOUT));
+        known.addAll(List.of(more));
+        var query = query(known);
+        Requests.refuseFence(request, "only puts, deletes and transactions can depend on a lock");
+        store.requireAnything(caller(), requests.deadline(query));
+        return query;
+    }
+
+    /** Returns the step that carries out an edit, or tries it. It may run on another thread. */
+    final Function<Edit, CompletionStage<Response>> editor(Query query) {
+        if (query.flag(QueryParameters.DRY_RUN)) {
+            var caller = caller();
+            var deadline = requests.deadline(query);
+            return edit -> history.preview(caller, edit, deadline).thenApply(this::previewed);
+        }
+        var write = requests.context(request, query);
+        return edit -> carryOut(write, edit, ABOUT, (Edited done) -> EntryResponses.json(OutcomeJson.edited(done), done.revision()));
+    }
+
+    /** Lists all differences. When the answer is full, the others have no values. */
+    private Response previewed(Preview preview) {
+        if (preview.outcome() instanceof Refusal refused) {
+            return RefusalProblems.of(refused, ABOUT).toResponse(null);
+        }
+        var json = new HistoryJson(store);
+        var differences = JSON.createArrayBuilder();
+        preview.differences().forEach(difference -> differences.add(json.difference(difference, json.isFull())));
+        var body = OutcomeJson.edited((Edited) preview.outcome()).add("differences", differences);
+        return EntryResponses.json(body, preview.outcome().revision()).build();
+    }
+}

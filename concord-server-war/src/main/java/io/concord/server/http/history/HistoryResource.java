@@ -1,0 +1,130 @@
+package io.concord.server.http.history;
+
+import io.concord.core.command.Administration;
+import io.concord.core.command.AdministrationOutcome;
+import io.concord.server.service.Caller;
+import java.util.concurrent.CompletionStage;
+import jakarta.ws.rs.DELETE;
+import jakarta.enterprise.context.Dependent;
+import io.concord.server.http.entries.EntryResponses;
+import jakarta.ws.rs.GET;
+import io.concord.server.service.HistoryService;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
+import io.concord.core.state.KeyspaceView;
+import io.concord.server.config.NodeConfig;
+import io.concord.core.state.Past;
+import java.nio.file.Path;
+import io.concord.core.access.Permission;
+import io.concord.server.http.requests.Query;
+import io.concord.core.protocol.QueryParameters;
+import jakarta.ws.rs.core.Response;
+import io.concord.core.protocol.Routes;
+import io.concord.core.history.Scope;
+import java.util.Set;
+import io.concord.server.http.entries.StoreResource;
+import io.concord.server.service.StoreService;
+import java.util.stream.Stream;
+import io.concord.core.access.Verb;
+import io.concord.core.history.Version;
+import static io.concord.server.json.JsonFactory.JSON;
+/** The versions of a key, of a prefix or of one commit, page by page and the newest first. */
+@Path(Routes.HISTORY)
+@Dependent
+public class HistoryResource extends StoreResource {
+    static final int LIMIT_DEFAULT = 100;
+    static final int LIMIT_MAX = 10_000;
+
+    private static final Set<String> LIST_PARAMETERS = Set.of(
+            QueryParameters.NAMESPACE,
+            QueryParameters.KEY,
+            QueryParameters.PREFIX,
+            QueryParameters.REVISION,
+            QueryParameters.LIMIT,
+            QueryParameters.CURSOR,
+            QueryParameters.KEYS_ONLY,
+            QueryParameters.CONSISTENCY,
+            QueryParameters.TIMEOUT);
+
+    private final HistoryService history;
+
+    @Inject
+    public HistoryResource(StoreService store, NodeConfig config) {
+        super(store, config);
+        this.history = new HistoryService(store);
+    }
+
+    @GET
+    public CompletionStage<Response> listVersions() {
+        var query = query(LIST_PARAMETERS);
+        var commit = Scopes.commit(query);
+        if (commit.isPresent()) {
+            var caller = caller();
+            return view(query, Permission.anything(Verb.READ))
+                    .thenApply(view -> answer(view, ofCommit(caller, view, commit.getAsLong(), query)));
+        }
+        var scope = Scopes.scope(query);
+        return view(query, HistoryService.reading(scope)).thenApply(view -> {
+            var body = ofScope(HistoryService.pastOf(view), scope, query);
+            view.past().policyOf(scope).ifPresent(policy -> body.add("policy", HistoryJson.policy(policy)));
+            return answer(view, body);
+        });
+    }
+
+    /** Drops all versions of a key except the newest one. */
+    @DELETE
+    public CompletionStage<Response> purgeHistory() {
+        var query = query(Set.of(QueryParameters.NAMESPACE, QueryParameters.KEY, QueryParameters.TIMEOUT));
+        store.requireAdministrator(caller(), requests.deadline(query));
+        Scopes.required(query, QueryParameters.KEY);
+        var purge = new Administration.PurgeHistory(Scopes.scope(query).name());
+        return carryOut(requests.context(request, query), purge, "the history", HistoryResource::changed);
+    }
+
+    static Response.ResponseBuilder changed(AdministrationOutcome.HistoryChanged changed) {
+        var body = JSON.createObjectBuilder()
+                .add("revision", changed.revision())
+                .add("existed", changed.existed())
+                .add("dropped", changed.dropped());
+        return EntryResponses.json(body, changed.revision());
+    }
+
+    private CompletionStage<KeyspaceView> view(Query query, Permission permission) {
+        return requests.view(request, query, permission, view -> view.past().size() > 0);
+    }
+
+    private static Response answer(KeyspaceView view, JsonObjectBuilder body) {
+        return EntryResponses.json(body.add("revision", view.revision()), view.revision()).build();
+    }
+
+    private JsonObjectBuilder ofCommit(Caller caller, KeyspaceView view, long revision, Query query) {
+        var past = HistoryService.pastOf(view);
+        HistoryService.requireReached(view, revision);
+        var changes = past.changesOf(revision).stream().filter(change -> history.mayRead(caller, view, change.name()));
+        return page(changes.map(past::version), query);
+    }
+
+    private JsonObjectBuilder ofScope(Past past, Scope scope, Query query) {
+        if (!scope.isPrefix()) {
+            return page(past.versions(scope.name()).stream(), query);
+        }
+        long newest = Cursor.of(query).map(Cursor::revision).orElse(Long.MAX_VALUE);
+        return page(past.changesUpTo(newest).filter(change -> scope.contains(change.name())).map(past::version), query);
+    }
+
+    private JsonObjectBuilder page(Stream<Version> all, Query query) {
+        int limit = query.count(QueryParameters.LIMIT, LIMIT_DEFAULT, LIMIT_MAX);
+        boolean keysOnly = query.flag(QueryParameters.KEYS_ONLY);
+        var cursor = Cursor.of(query);
+        var rest = all.filter(version -> cursor.map(last -> last.precedes(version)).orElse(true)).iterator();
+        var json = new HistoryJson(store);
+        var versions = JSON.createArrayBuilder();
+        Version last = null;
+        for (int size = 0; rest.hasNext() && size < limit && !json.isFull(); size++) {
+            last = rest.next();
+            versions.add(json.version(last, keysOnly));
+        }
+        var body = JSON.createObjectBuilder().add("versions", versions);
+        return last == null || !rest.hasNext() ? body : body.add("cursor", new Cursor(last.point().revision(), last.name()).text(query));
+    }
+}

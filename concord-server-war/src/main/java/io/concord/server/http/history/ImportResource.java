@@ -1,0 +1,74 @@
+package io.concord.server.http.history;
+
+import java.util.ArrayList;
+import java.util.concurrent.CompletionStage;
+import jakarta.ws.rs.Consumes;
+import jakarta.enterprise.context.Dependent;
+import io.concord.core.command.Edit;
+import io.concord.core.model.Expiry;
+import io.concord.server.http.entries.ExpiryParameters;
+import jakarta.inject.Inject;
+import java.io.InputStream;
+import io.concord.core.model.InvalidValueException;
+import io.concord.server.http.json.JsonBody;
+import io.concord.server.http.json.JsonMembers;
+import jakarta.json.JsonObject;
+import io.concord.core.model.Key;
+import io.concord.core.model.Limits;
+import jakarta.ws.rs.core.MediaType;
+import io.concord.server.config.NodeConfig;
+import jakarta.ws.rs.POST;
+import java.nio.file.Path;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.server.service.RequestFailure;
+import jakarta.ws.rs.core.Response;
+import io.concord.core.protocol.Routes;
+import java.util.Set;
+import io.concord.server.service.StoreService;
+import io.concord.core.model.Tags;
+import io.concord.server.http.entries.ValueJson;
+/** Writes many entries in one commit, and leaves those alone that would not change. */
+@Path(Routes.IMPORT)
+@Dependent
+public class ImportResource extends EditResource {
+    /** Has room for base64, escapes and the names of members. */
+    private static final int BODY_BYTES_MAX = 3 * Limits.IMPORT_BYTES_MAX;
+
+    private static final String ENTRIES = "entries";
+    private static final Set<String> MEMBERS = Set.of("key", "value", "encoding", "contentType", "tags", "ttl");
+
+    @Inject
+    public ImportResource(StoreService store, NodeConfig config) {
+        super(store, config);
+    }
+
+    @POST
+    @Consumes(MediaType.WILDCARD)
+    public CompletionStage<Response> importEntries(InputStream body) {
+        var query = editQuery(QueryParameters.PRUNE);
+        var editor = editor(query);
+        var object = JsonBody.read(request, body, BODY_BYTES_MAX);
+        JsonMembers.requireKnown(object, "the import", Set.of(ENTRIES));
+        if (!object.containsKey(ENTRIES)) {
+            throw RequestFailure.invalid("the import needs the member '" + ENTRIES + "'");
+        }
+        var items = new ArrayList<Edit.Item>();
+        for (var entry : JsonMembers.objects(object, ENTRIES)) {
+            try {
+                items.add(item(entry));
+            } catch (RequestFailure | InvalidValueException e) {
+                throw RequestFailure.invalid("entry " + items.size() + " of the import is invalid: " + e.getMessage());
+            }
+        }
+        return editor.apply(new Edit.Import(Scopes.namespace(query), items, query.single(QueryParameters.PRUNE)));
+    }
+
+    private static Edit.Item item(JsonObject entry) {
+        JsonMembers.requireKnown(entry, "an entry", MEMBERS);
+        return new Edit.Item(
+                new Key(JsonMembers.string(entry, "key")),
+                ValueJson.read(entry),
+                Tags.of(JsonMembers.strings(entry, "tags")),
+                entry.containsKey("ttl") ? ExpiryParameters.ofTtl(JsonMembers.string(entry, "ttl")) : Expiry.byDefault());
+    }
+}

@@ -1,0 +1,82 @@
+package io.concord.server.service;
+
+import java.util.concurrent.CompletionStage;
+import io.concord.core.command.Edit;
+import io.concord.core.model.EntryName;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.format.FormatLevel;
+import io.concord.core.history.KeptChange;
+import io.concord.core.state.KeyspaceView;
+import java.util.List;
+import io.concord.core.state.Past;
+import io.concord.core.access.Permission;
+import io.concord.core.state.Preview;
+import io.concord.core.history.Scope;
+import io.concord.core.access.Verb;
+/** Reads the history and tries edits on behalf of a caller. {@link StoreService#write} carries an edit out. */
+public record HistoryService(StoreService store) {
+    /** Returns the permission to see the versions of a scope: that for its entries. */
+    public static Permission reading(Scope scope) {
+        return EditPermissions.on(Verb.READ, scope);
+    }
+
+    /**
+     * Returns the history of a view.
+     *
+     * @throws RequestFailure {@link ErrorCode#UPGRADE_UNFINISHED} if the cluster keeps none yet
+     */
+    public static Past pastOf(KeyspaceView view) {
+        var past = view.past();
+        if (!past.isKept()) {
+            throw new RequestFailure(
+                    ErrorCode.UPGRADE_UNFINISHED,
+                    "history, undo, import, copy and move need format level " + FormatLevel.HISTORY
+                            + ". Upgrade all members, then run 'concord upgrade finish'");
+        }
+        return past;
+    }
+
+    /** Refuses a revision that the store has not reached, because its state is not known yet. */
+    public static void requireReached(KeyspaceView view, long revision) {
+        if (revision > view.revision()) {
+            throw RequestFailure.invalid("revision " + revision + " is in the future; the store is at revision " + view.revision());
+        }
+    }
+
+    /** Returns whether the caller may see the versions of an entry. */
+    public boolean mayRead(Caller caller, KeyspaceView view, EntryName name) {
+        return store.access().allows(caller, view.rules(), List.of(Permission.of(Verb.READ, name)));
+    }
+
+    /** Returns the outcome and the changes that an edit would have now. The caller needs only permission to read. */
+    public CompletionStage<Preview> preview(Caller caller, Edit edit, Deadline deadline) {
+        return store.read(caller, List.of(), deadline).thenApply(view -> {
+            var preview = store.preview(caller, edit, view);
+            pastOf(view);
+            return preview;
+        });
+    }
+
+    /** Returns the undo of a whole commit. Fails if the history lacks a part of it, or if the caller may not read a part. */
+    public CompletionStage<Edit> undoOf(Caller caller, long revision, Deadline deadline) {
+        return store.read(caller, List.of(Permission.anything(Verb.READ)), deadline).thenApply(view -> {
+            var changes = pastOf(view).changesOf(revision);
+            requireReached(view, revision);
+            var names = changes.stream().map(KeptChange::name).toList();
+            // The usual refusal would name a key that the caller may not know of.
+            if (!names.stream().allMatch(name -> mayRead(caller, view, name))) {
+                caller.auditRecord().decided(Verb.READ, false);
+                throw new RequestFailure(
+                        ErrorCode.FORBIDDEN,
+                        "commit " + revision + " has changed entries that no rule lets '" + caller.author() + "' read");
+            }
+            if (changes.isEmpty() || changes.size() < changes.get(0).stamp().size()) {
+                throw new RequestFailure(
+                        ErrorCode.COMPACTED,
+                        "the history has " + (changes.isEmpty() ? "no change" : "only " + changes.size() + " of the " + changes.get(0).stamp().size() + " changes")
+                                + " of commit " + revision + ": it is too old, or no policy keeps its keys. Nothing was undone");
+            }
+            return new Edit.UndoCommit(revision, names);
+        });
+    }
+}

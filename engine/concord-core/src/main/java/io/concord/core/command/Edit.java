@@ -1,0 +1,120 @@
+package io.concord.core.command;
+
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Expiry;
+import io.concord.core.model.InvalidValueException;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
+import java.util.List;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Operation;
+import java.util.Optional;
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
+import io.concord.core.model.Tags;
+import java.util.TreeSet;
+import io.concord.core.format.Utf8;
+import io.concord.core.model.Value;
+/**
+ * An operation that changes many entries in one commit. The state machine finds the changes, and leaves out those without an
+ * effect. So an edit can be tried on a view first, and a retry is the same request. Its outcome is {@link Edited}.
+ */
+public sealed interface Edit extends Operation {
+    <R> R accept(Handler<R> handler);
+
+    @Override
+    default boolean grows() {
+        return true;
+    }
+
+    /** Takes back the newest change of an entry, unless that change is later than the revision {@code unchangedSince}. */
+    record UndoNewest(EntryName at, long unchangedSince) implements Edit {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.undoNewest(this);
+        }
+    }
+
+    /** Takes back the changes that one commit made to these entries, unless an entry has other contents by now. */
+    record UndoCommit(long revision, List<EntryName> names) implements Edit {
+        public UndoCommit {
+            names = List.copyOf(new TreeSet<>(names));
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.undoCommit(this);
+        }
+    }
+
+    /** Returns a scope to its state at a point, unless it has a change that is later than the revision {@code unchangedSince}. */
+    record UndoTo(Scope scope, Point point, long unchangedSince) implements Edit {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.undoTo(this);
+        }
+    }
+
+    /** An entry of an import. */
+    record Item(Key key, Value value, Tags tags, Expiry expiry) {
+        /** Returns the size that counts towards {@link Limits#IMPORT_BYTES_MAX}. */
+        public long bytes() {
+            return (long) Utf8.lengthBytes(key.text()) + value.size() + value.contentType().length() + tags.bytes();
+        }
+    }
+
+    /**
+     * Writes entries with distinct keys.
+     *
+     * @param prune a prefix below which all other entries are deleted
+     */
+    record Import(Namespace namespace, List<Item> items, Optional<String> prune) implements Edit {
+        public Import {
+            items = List.copyOf(items);
+            prune = prune.map(prefix -> KeyRange.prefix(prefix).prefix());
+            var keys = new TreeSet<Key>();
+            for (var item : items) {
+                if (!keys.add(item.key())) {
+                    throw new InvalidValueException("the import has the key '" + item.key() + "' more than once");
+                }
+            }
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.importEntries(this);
+        }
+    }
+
+    /**
+     * Copies all entries of a prefix to another prefix, with their tags and times to live.
+     *
+     * @param move whether to delete the originals
+     * @param overwrite whether to replace entries with other contents; otherwise such an entry refuses the copy
+     */
+    record Copy(Scope from, Scope to, boolean move, boolean overwrite) implements Edit {
+        public Copy {
+            if (!from.isPrefix() || !to.isPrefix() || from.equals(to)) {
+                throw new InvalidValueException("a copy from the " + from + " to the " + to + " needs two different prefixes");
+            }
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.copy(this);
+        }
+    }
+
+    /** One method for each type of edit. */
+    interface Handler<R> {
+        R undoNewest(UndoNewest undoNewest);
+
+        R undoCommit(UndoCommit undoCommit);
+
+        R undoTo(UndoTo undoTo);
+
+        R importEntries(Import entries);
+
+        R copy(Copy copy);
+    }
+}

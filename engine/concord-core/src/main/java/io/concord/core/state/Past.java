@@ -1,0 +1,199 @@
+package io.concord.core.state;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import io.concord.core.history.Difference;
+import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.KeptChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.concord.core.history.Point;
+import io.concord.core.operation.Refusal;
+import io.concord.core.history.Scope;
+import io.concord.core.history.StoredPolicy;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import io.concord.core.history.Version;
+/** Answers questions about earlier states of a view, from its history. */
+public final class Past {
+    private final KeyspaceView view;
+    private final History history;
+
+    Past(KeyspaceView view) {
+        this.view = view;
+        this.history = view.history();
+    }
+
+    /** Returns whether the store keeps history. It begins to when the cluster reaches {@link FormatLevel#HISTORY}. */
+    public boolean isKept() {
+        return history.isStarted();
+    }
+
+    /** Returns all policies, by ascending namespace and prefix. */
+    public List<StoredPolicy> policies() {
+        return history.policies().ascending();
+    }
+
+    /** Returns the policy of a key, or that of a prefix itself. */
+    public Optional<HistoryPolicy> policyOf(Scope scope) {
+        return Optional.ofNullable(history.policies().over(scope.namespace(), scope.text())).map(StoredPolicy::policy);
+    }
+
+    /** Returns the number of kept changes. */
+    public long size() {
+        return history.newestFirst().size();
+    }
+
+    /** Returns the approximate memory of the history. */
+    public long bytes() {
+        return history.bytes();
+    }
+
+    /** Returns the share of memory that the history may use. */
+    public long bytesMax() {
+        return history.bytesMax();
+    }
+
+    /** Returns the versions of a key, the newest first. The current entry is a version even without a policy. */
+    public List<Version> versions(EntryName name) {
+        var versions = new ArrayList<Version>();
+        var changes = history.of(name);
+        var oldest = changes.isEmpty() ? view.get(name) : changes.first().before();
+        oldest.ifPresent(entry -> versions.add(Version.of(name, entry)));
+        changes.forEach(change -> versions.add(version(change.getValue())));
+        Collections.reverse(versions);
+        return versions;
+    }
+
+    /** Returns the changes of all keys up to a revision: the newest first, and those of one commit by name. */
+    public Stream<KeptChange> changesUpTo(long revision) {
+        var older = history.newestFirst().dropWhile(position -> position.revision() > revision);
+        return StreamSupport.stream(older.spliterator(), false).map(Map.Entry::getValue);
+    }
+
+    /** Returns the kept changes of one commit, by name. */
+    public List<KeptChange> changesOf(long revision) {
+        return changesUpTo(revision).takeWhile(change -> change.revision() == revision).toList();
+    }
+
+    public Optional<KeptChange> change(EntryName name, long revision) {
+        return Optional.ofNullable(history.of(name).get(revision));
+    }
+
+    public Optional<KeptChange> newestChange(EntryName name) {
+        var changes = history.of(name);
+        return changes.isEmpty() ? Optional.empty() : Optional.of(changes.last());
+    }
+
+    /** Returns the version that a change has written. */
+    public Version version(KeptChange change) {
+        var later = history.of(change.name()).dropWhile(revision -> revision <= change.revision());
+        return Version.of(change, later.isEmpty() ? view.get(change.name()) : later.first().before());
+    }
+
+    /** Returns the refusal of a question about a point that the history of a scope does not reach; empty if it does. */
+    public Optional<Refusal> gap(Scope scope, Point point) {
+        if (new Point(view.revision(), view.clockMillis()).isBy(point)) {
+            return Optional.empty();
+        }
+        if (!scope.isPrefix()) {
+            return gap(scope.name(), point);
+        }
+        var own = history.policies().keeping(scope.namespace(), scope.text());
+        if (own == null) {
+            return Optional.of(noHistory(scope));
+        }
+        var since = own.horizon();
+        for (var inner : history.policies().within(scope)) {
+            if (!inner.policy().keeps()) {
+                return Optional.of(noHistory(inner.scope()));
+            }
+            since = since.orLater(inner.horizon());
+        }
+        var shortest = scope;
+        for (var ofKey : history.in(scope)) {
+            var begin = ofKey.getValue().first().since();
+            if (!begin.isBy(since)) {
+                since = since.orLater(begin);
+                shortest = Scope.of(ofKey.getKey());
+            }
+        }
+        return since.isBy(point) ? Optional.empty() : Optional.of(tooOld(shortest, since));
+    }
+
+    private Optional<Refusal> gap(EntryName name, Point point) {
+        var changes = history.of(name);
+        var since = changes.isEmpty()
+                ? unchangedSince(history, name, view.get(name))
+                : Optional.of(changes.first().since());
+        if (since.filter(begin -> begin.isBy(point)).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                history.policies().keeping(name) == null
+                        ? noHistory(Scope.of(name))
+                        : tooOld(Scope.of(name), since.orElseThrow()));
+    }
+
+    /** Returns the earliest point since which a key is known to have its current entry, or none. */
+    static Optional<Point> unchangedSince(History history, EntryName name, Optional<Entry> current) {
+        var changes = history.of(name);
+        if (!changes.isEmpty()) {
+            return Optional.of(changes.last().stamp().point());
+        }
+        var horizon = Optional.ofNullable(history.policies().keeping(name)).map(StoredPolicy::horizon);
+        return Stream.concat(current.map(Point::of).stream(), horizon.stream())
+                .min(Comparator.comparingLong(Point::revision));
+    }
+
+    /** Returns an entry as it was at a point. There must be no {@link #gap}. */
+    public Optional<Entry> entryAt(EntryName name, Point point) {
+        return firstAfter(history.of(name), point).map(KeptChange::before).orElseGet(() -> view.get(name));
+    }
+
+    /** Returns the entries of a scope whose contents differ between two points, by key. There must be no {@link #gap}. */
+    public Stream<Difference> between(Scope scope, Point from, Point to) {
+        return StreamSupport.stream(history.in(scope).spliterator(), false)
+                .map(Map.Entry::getKey)
+                .map(name -> new Difference(name, entryAt(name, from), entryAt(name, to)))
+                .filter(Difference::changesContent);
+    }
+
+    /** Returns the first change after a point. Clocks of nodes differ, so a later change at or before the point overrules it. */
+    static Optional<KeptChange> firstAfter(PersistentMap<Long, KeptChange> changes, Point point) {
+        if (changes.isEmpty() || changes.last().stamp().point().isBy(point)) {
+            return Optional.empty();
+        }
+        KeptChange first = null;
+        for (var change : changes) {
+            if (change.getValue().stamp().point().isBy(point)) {
+                first = null;
+            } else if (first == null) {
+                first = change.getValue();
+            }
+        }
+        return Optional.ofNullable(first);
+    }
+
+    /** Returns the refusal of a question about a change of a key that is not kept, or whose earlier version is not. */
+    public Refusal notKept(EntryName name) {
+        return gap(name, Point.BEGINNING).orElseGet(() -> refusal(Refusal.Obstacle.NO_CHANGE, Scope.of(name), Point.BEGINNING));
+    }
+
+    private Refusal noHistory(Scope scope) {
+        return refusal(Refusal.Obstacle.NO_HISTORY, scope, Point.BEGINNING);
+    }
+
+    private Refusal tooOld(Scope scope, Point since) {
+        return refusal(Refusal.Obstacle.TOO_OLD, scope, since);
+    }
+
+    Refusal refusal(Refusal.Obstacle obstacle, Scope scope, Point point) {
+        return new Refusal.EditRefused(
+                view.revision(), obstacle, scope.namespace(), scope.text(), point.revision(), point.millis());
+    }
+}

@@ -1,0 +1,68 @@
+package io.concord.core.state;
+
+import java.util.ArrayList;
+import io.concord.core.model.CodePointOrder;
+import java.util.Comparator;
+import io.concord.core.model.EntryName;
+import java.util.List;
+import io.concord.core.model.Namespace;
+import org.jspecify.annotations.Nullable;
+import io.concord.core.history.Scope;
+import io.concord.core.history.StoredPolicy;
+/** The history policies of the store, by ascending namespace and prefix. Immutable. */
+record Policies(List<StoredPolicy> ascending) {
+    static final Policies NONE = new Policies(List.of());
+
+    private static final Comparator<StoredPolicy> ORDER = Comparator.comparing(
+                    (StoredPolicy stored) -> stored.scope().namespace())
+            .thenComparing(stored -> stored.scope().text(), CodePointOrder::compare);
+
+    Policies {
+        ascending = ascending.stream().sorted(ORDER).toList();
+    }
+
+    /** Returns the policy with the longest prefix that this key or prefix begins with; null if there is none. */
+    @Nullable StoredPolicy over(Namespace namespace, String text) {
+        for (int i = ascending.size() - 1; i >= 0; i--) {
+            var scope = ascending.get(i).scope();
+            if (text.startsWith(scope.text()) && namespace.equals(scope.namespace())) {
+                return ascending.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** Like {@link #over}, but also null if that policy keeps no history. */
+    @Nullable StoredPolicy keeping(Namespace namespace, String text) {
+        var stored = over(namespace, text);
+        return stored != null && stored.policy().keeps() ? stored : null;
+    }
+
+    @Nullable StoredPolicy keeping(EntryName name) {
+        return keeping(name.namespace(), name.key().text());
+    }
+
+    /** Returns the policies whose prefix begins with that of a scope. */
+    List<StoredPolicy> within(Scope prefix) {
+        return ascending.stream()
+                .filter(stored -> stored.scope().namespace().equals(prefix.namespace())
+                        && stored.scope().text().startsWith(prefix.text()))
+                .toList();
+    }
+
+    boolean has(Scope prefix) {
+        return ascending.stream().anyMatch(stored -> stored.scope().equals(prefix));
+    }
+
+    /** Adds a policy, or replaces the one with the same prefix. */
+    Policies with(StoredPolicy stored) {
+        var all = new ArrayList<>(without(stored.scope()).ascending);
+        all.add(stored);
+        return new Policies(all);
+    }
+
+    Policies without(Scope prefix) {
+        return new Policies(
+                ascending.stream().filter(stored -> !stored.scope().equals(prefix)).toList());
+    }
+}
