@@ -1,5 +1,12 @@
 package io.concord.cli;
 
+import io.concord.cli.transfer.MoveCommand;
+import io.concord.cli.transfer.CopyCommand;
+import io.concord.cli.transfer.ImportCommand;
+import io.concord.cli.transfer.ExportCommand;
+import io.concord.cli.history.UndoCommand;
+import io.concord.cli.history.DiffCommand;
+import io.concord.cli.history.HistoryCommand;
 import io.concord.cli.audit.AuditCommand;
 import io.concord.cli.backup.BackupCommand;
 import io.concord.cli.console.CommandGroup;
@@ -146,6 +153,13 @@ public final class Concord extends CommandGroup {
         commands.put("list", ListCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("txn", () -> new TransactionCommand(in));
+        commands.put("history", HistoryCommand::new);
+        commands.put("diff", () -> new DiffCommand(in));
+        commands.put("undo", UndoCommand::new);
+        commands.put("export", () -> new ExportCommand(out));
+        commands.put("import", () -> new ImportCommand(in));
+        commands.put("copy", CopyCommand::new);
+        commands.put("move", MoveCommand::new);
         commands.put("request", RequestCommand::new);
         commands.put("namespace", NamespaceCommand::new);
         commands.put("lease", LeaseCommand::new);
