@@ -97,6 +97,11 @@ public record Request(
         return withHeader(Headers.IDEMPOTENCY_KEY, id);
     }
 
+    /** Returns this request with a reason for the history; unchanged if the reason is null or empty. */
+    public Request withReason(@Nullable String reason) {
+        return reason == null || reason.isEmpty() ? this : withHeader(Headers.REASON, encoded(reason));
+    }
+
     /** Returns a request that creates something and changes nothing that exists. */
     public Request ifAbsent() {
         return withHeader("If-None-Match", "*");
@@ -155,11 +160,11 @@ public record Request(
         return Pattern.compile("(?<=[?&]" + name + "=)[^&]*").matcher(target);
     }
 
-    /** Returns this request as standing connections take it; empty if they do not. */
+    /** Returns this request as standing connections take it; empty if they do not. They have no field for a reason. */
     Optional<SingleRequest> forConnection() {
         int end = target.indexOf('?');
         var path = end < 0 ? target : target.substring(0, end);
-        if (!isWrite() || !SingleRequest.isSupported(path)) {
+        if (!isWrite() || !SingleRequest.isSupported(path) || headers.containsKey(Headers.REASON)) {
             return Optional.empty();
         }
         var single = new SingleRequest(
