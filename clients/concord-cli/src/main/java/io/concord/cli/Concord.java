@@ -1,5 +1,6 @@
 package io.concord.cli;
 
+import io.concord.cli.console.StandardInput;
 import io.concord.cli.transfer.MoveCommand;
 import io.concord.cli.transfer.CopyCommand;
 import io.concord.cli.transfer.ImportCommand;
@@ -139,7 +140,7 @@ public final class Concord extends CommandGroup {
                 .setExecutionStrategy(failures)
                 .setParameterExceptionHandler(failures)
                 .setExecutionExceptionHandler(failures);
-        complete(line, terminal);
+        complete(line, terminal, new StandardInput(in));
         return line;
     }
 
@@ -184,13 +185,14 @@ public final class Concord extends CommandGroup {
         return commands;
     }
 
-    /** Completes this command and all its subcommands: the terminal, the exit codes in the help, and the version. */
-    private static void complete(CommandLine line, Terminal terminal) {
+    /** Completes this command and all its subcommands: the terminal, the input, the exit codes in the help, and the version. */
+    private static void complete(CommandLine line, Terminal terminal, StandardInput in) {
         var version = Concord.class.getPackage().getImplementationVersion();
         line.getCommandSpec().version("concord " + Objects.requireNonNullElse(version, "(not packaged)"));
         if (line.getCommand() instanceof TerminalCommand command) {
             command.prepare(terminal);
+            command.readFrom(in);
         }
-        line.getSubcommands().values().forEach(below -> complete(below, terminal));
+        line.getSubcommands().values().forEach(below -> complete(below, terminal, in));
     }
 }

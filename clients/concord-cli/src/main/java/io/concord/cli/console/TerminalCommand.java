@@ -1,5 +1,6 @@
 package io.concord.cli.console;
 
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {ExitCodes.OK_TEXT, ExitCodes.FAILED_TEXT, ExitCodes.USAGE_TEXT})
 public abstract class TerminalCommand implements Callable<Integer> {
     private @Nullable Terminal terminal;
+    private StandardInput standardInput = new StandardInput(System.in);
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -37,6 +39,16 @@ public abstract class TerminalCommand implements Callable<Integer> {
             }
         }
         spec.usageMessage().exitCodeList(codes);
+    }
+
+    /** Sets the input that {@code -} stands for. */
+    public void readFrom(StandardInput ofCommand) {
+        standardInput = ofCommand;
+    }
+
+    /** Returns a file that the user has named. Null and {@code -} are standard input. */
+    protected InputFile input(@Nullable Path file) {
+        return new InputFile(file, standardInput);
     }
 
     protected Terminal terminal() {
