@@ -53,6 +53,15 @@ public final class QueryParameters {
     /** {@code true}: returns entries without their values. */
     public static final String KEYS_ONLY = "keys-only";
 
+    /** The text that ends the name of a folder. A list then has one level, and counts the entries of each folder. */
+    public static final String SEPARATOR = "separator";
+
+    /** The text that the key or the value of a listed entry contains, ignoring case. */
+    public static final String SEARCH = "search";
+
+    /** {@code true}: returns the numbers of a list without its entries. */
+    public static final String COUNT_ONLY = "count-only";
+
     /** {@code true}: returns what a transaction would do, without changing anything. */
     public static final String DRY_RUN = "dry-run";
 
