@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** The option for the namespace of a command, for {@code @Mixin}. */
-final class NamespaceOption {
+public final class NamespaceOption {
     private static final Pattern PATH_SYNTAX = Pattern.compile("[/\\\\#]|^\\.{0,2}$");
 
     @Option(
@@ -17,12 +17,12 @@ final class NamespaceOption {
             description = "Namespace of the entries (default: 'default').")
     private String namespace = Namespace.DEFAULT.name();
 
-    String name() {
+    public String name() {
         return namespace;
     }
 
     /** Returns the path of the entries. */
-    String entries() {
+    public String entries() {
         return below(Routes.KV, "/kv");
     }
 
