@@ -83,6 +83,7 @@
     <!-- A version of which the module for JCache exists, too. -->
     <bucket4j.version>8.21.0</bucket4j.version>
     <picocli.version>4.7.7</picocli.version>
+    <java-diff-utils.version>4.12</java-diff-utils.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <!-- The container of the embedded server. -->
     <embedded.tomcat.version>11.0.29</embedded.tomcat.version>
@@ -359,6 +360,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

@@ -52,11 +52,16 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Reads flags in YAML. -->
+    <!-- Reads flags in YAML, and imports and exports it. -->
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
       <version>${snakeyaml.version}</version>
+    </dependency>
+    <!-- Finds the changed lines of a value. -->
+    <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
