@@ -70,8 +70,16 @@ public class NodeGauges {
 
     /** Registers numbers from the replicated state: history, revocations, rules and tokens. */
     public void watch(ReplicatedLog replica) {
-        gauge(replica, "concord_history_bytes", "Approximate memory of the history", log -> log.localView().past().bytes());
-        gauge(replica, "concord_history_bytes_max", "Memory that the history may use", log -> log.localView().past().bytesMax());
+        gauge(
+                replica,
+                "concord_history_bytes",
+                "Approximate memory of the history",
+                log -> log.localView().past().bytes());
+        gauge(
+                replica,
+                "concord_history_bytes_max",
+                "Memory that the history may use",
+                log -> log.localView().past().bytesMax());
         gauge(
                 replica,
                 "concord_revocations",

@@ -1,6 +1,5 @@
 package io.concord.server.service;
 
-import io.concord.core.model.Reason;
 import io.concord.core.access.Access;
 import io.concord.core.access.Identity;
 import io.concord.core.access.Permission;
@@ -9,6 +8,7 @@ import io.concord.core.access.Rules;
 import io.concord.core.access.Verb;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.model.Author;
+import io.concord.core.model.Reason;
 import io.concord.core.model.Token;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.KeyspaceView;

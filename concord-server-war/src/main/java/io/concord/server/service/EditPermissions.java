@@ -1,13 +1,14 @@
 package io.concord.server.service;
 
-import java.util.ArrayList;
-import io.concord.core.command.Edit;
-import io.concord.core.model.EntryName;
-import java.util.List;
 import io.concord.core.access.Permission;
-import io.concord.core.history.Scope;
-import java.util.stream.Stream;
 import io.concord.core.access.Verb;
+import io.concord.core.command.Edit;
+import io.concord.core.history.Scope;
+import io.concord.core.model.EntryName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * Returns the permissions that a caller needs for an edit, whatever the store holds. An edit leaves out entries that would not
  * change, and its outcome counts them. That reveals contents, so it needs permission to read all that it may write.
@@ -19,7 +20,9 @@ final class EditPermissions implements Edit.Handler<List<Permission>> {
     private static final List<Verb> WRITING = List.of(Verb.READ, Verb.WRITE);
 
     static Permission on(Verb verb, Scope scope) {
-        return scope.isPrefix() ? Permission.of(verb, scope.namespace(), scope.keys()) : Permission.of(verb, scope.name());
+        return scope.isPrefix()
+                ? Permission.of(verb, scope.namespace(), scope.keys())
+                : Permission.of(verb, scope.name());
     }
 
     private static Stream<Permission> on(List<Verb> verbs, Scope scope) {
@@ -45,7 +48,9 @@ final class EditPermissions implements Edit.Handler<List<Permission>> {
     public List<Permission> importEntries(Edit.Import entries) {
         var namespace = entries.namespace();
         var permissions = new ArrayList<Permission>();
-        entries.prune().ifPresent(prefix -> on(List.of(Verb.READ, Verb.DELETE), Scope.prefix(namespace, prefix)).forEach(permissions::add));
+        entries.prune()
+                .ifPresent(prefix -> on(List.of(Verb.READ, Verb.DELETE), Scope.prefix(namespace, prefix))
+                        .forEach(permissions::add));
         for (var item : entries.items()) {
             WRITING.forEach(verb -> permissions.add(Permission.of(verb, new EntryName(namespace, item.key()))));
         }

@@ -1,18 +1,19 @@
 package io.concord.server.service;
 
-import java.util.concurrent.CompletionStage;
+import io.concord.core.access.Permission;
+import io.concord.core.access.Verb;
 import io.concord.core.command.Edit;
-import io.concord.core.model.EntryName;
-import io.concord.core.protocol.ErrorCode;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.history.KeptChange;
-import io.concord.core.state.KeyspaceView;
-import java.util.List;
-import io.concord.core.state.Past;
-import io.concord.core.access.Permission;
-import io.concord.core.state.Preview;
 import io.concord.core.history.Scope;
-import io.concord.core.access.Verb;
+import io.concord.core.model.EntryName;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.Past;
+import io.concord.core.state.Preview;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
 /** Reads the history and tries edits on behalf of a caller. {@link StoreService#write} carries an edit out. */
 public record HistoryService(StoreService store) {
     /** Returns the permission to see the versions of a scope: that for its entries. */
@@ -39,7 +40,8 @@ public record HistoryService(StoreService store) {
     /** Refuses a revision that the store has not reached, because its state is not known yet. */
     public static void requireReached(KeyspaceView view, long revision) {
         if (revision > view.revision()) {
-            throw RequestFailure.invalid("revision " + revision + " is in the future; the store is at revision " + view.revision());
+            throw RequestFailure.invalid(
+                    "revision " + revision + " is in the future; the store is at revision " + view.revision());
         }
     }
 
@@ -59,24 +61,32 @@ public record HistoryService(StoreService store) {
 
     /** Returns the undo of a whole commit. Fails if the history lacks a part of it, or if the caller may not read a part. */
     public CompletionStage<Edit> undoOf(Caller caller, long revision, Deadline deadline) {
-        return store.read(caller, List.of(Permission.anything(Verb.READ)), deadline).thenApply(view -> {
-            var changes = pastOf(view).changesOf(revision);
-            requireReached(view, revision);
-            var names = changes.stream().map(KeptChange::name).toList();
-            // The usual refusal would name a key that the caller may not know of.
-            if (!names.stream().allMatch(name -> mayRead(caller, view, name))) {
-                caller.auditRecord().decided(Verb.READ, false);
-                throw new RequestFailure(
-                        ErrorCode.FORBIDDEN,
-                        "commit " + revision + " has changed entries that no rule lets '" + caller.author() + "' read");
-            }
-            if (changes.isEmpty() || changes.size() < changes.get(0).stamp().size()) {
-                throw new RequestFailure(
-                        ErrorCode.COMPACTED,
-                        "the history has " + (changes.isEmpty() ? "no change" : "only " + changes.size() + " of the " + changes.get(0).stamp().size() + " changes")
-                                + " of commit " + revision + ": it is too old, or no policy keeps its keys. Nothing was undone");
-            }
-            return new Edit.UndoCommit(revision, names);
-        });
+        return store.read(caller, List.of(Permission.anything(Verb.READ)), deadline)
+                .thenApply(view -> {
+                    var changes = pastOf(view).changesOf(revision);
+                    requireReached(view, revision);
+                    var names = changes.stream().map(KeptChange::name).toList();
+                    // The usual refusal would name a key that the caller may not know of.
+                    if (!names.stream().allMatch(name -> mayRead(caller, view, name))) {
+                        caller.auditRecord().decided(Verb.READ, false);
+                        throw new RequestFailure(
+                                ErrorCode.FORBIDDEN,
+                                "commit " + revision + " has changed entries that no rule lets '" + caller.author()
+                                        + "' read");
+                    }
+                    if (changes.isEmpty()
+                            || changes.size() < changes.get(0).stamp().size()) {
+                        throw new RequestFailure(
+                                ErrorCode.COMPACTED,
+                                "the history has "
+                                        + (changes.isEmpty()
+                                                ? "no change"
+                                                : "only " + changes.size() + " of the "
+                                                        + changes.get(0).stamp().size() + " changes")
+                                        + " of commit " + revision
+                                        + ": it is too old, or no policy keeps its keys. Nothing was undone");
+                    }
+                    return new Edit.UndoCommit(revision, names);
+                });
     }
 }

@@ -1,11 +1,11 @@
 package io.concord.server.service;
 
-import io.concord.core.command.Edit;
-import io.concord.core.model.Limits;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.command.Administration;
+import io.concord.core.command.Edit;
 import io.concord.core.model.Comparison;
 import io.concord.core.model.EntryName;
+import io.concord.core.model.Limits;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Transaction;
@@ -48,7 +48,9 @@ final class LimitCheck {
         long bytes = 0;
         for (var item : items) {
             if (item.value().size() > limits.valueBytesMax()) {
-                throw valueTooLarge(new EntryName(entries.namespace(), item.key()), Integer.toString(item.value().size()));
+                throw valueTooLarge(
+                        new EntryName(entries.namespace(), item.key()),
+                        Integer.toString(item.value().size()));
             }
             bytes += item.bytes();
         }
@@ -56,7 +58,8 @@ final class LimitCheck {
             throw new RequestFailure(
                     ErrorCode.TOO_LARGE,
                     "the import has " + items.size() + " entries with " + bytes + " bytes; the fixed limits are "
-                            + Limits.IMPORT_ENTRIES_MAX + " entries and " + Limits.IMPORT_BYTES_MAX + " bytes. Send it in parts");
+                            + Limits.IMPORT_ENTRIES_MAX + " entries and " + Limits.IMPORT_BYTES_MAX
+                            + " bytes. Send it in parts");
         }
     }
 

@@ -1,8 +1,8 @@
 package io.concord.server.service;
 
-import io.concord.core.command.Edit;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
+import io.concord.core.command.Edit;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;

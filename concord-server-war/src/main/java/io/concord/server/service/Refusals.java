@@ -1,13 +1,13 @@
 package io.concord.server.service;
 
-import jakarta.ws.rs.DELETE;
+import io.concord.core.command.AdministrationRefusal;
 import io.concord.core.model.Escaped;
-import java.time.Instant;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Namespace;
-import io.concord.core.command.AdministrationRefusal;
 import io.concord.core.operation.Refusal;
 import io.concord.core.protocol.ErrorCode;
+import jakarta.ws.rs.DELETE;
+import java.time.Instant;
 
 /**
  * Converts a refusal of the store to the failure that clients get over any protocol. The HTTP layer adds advice about HTTP.
@@ -133,21 +133,37 @@ public record Refusals(String subject)
 
     @Override
     public RequestFailure editRefused(Refusal.EditRefused refused) {
-        var name = "'" + Escaped.text(refused.key()) + "'" + (refused.namespace().equals(Namespace.DEFAULT) ? "" : " in namespace '" + refused.namespace() + "'");
+        var name = "'" + Escaped.text(refused.key()) + "'"
+                + (refused.namespace().equals(Namespace.DEFAULT) ? "" : " in namespace '" + refused.namespace() + "'");
         var point = "revision " + refused.pointRevision() + " (" + Instant.ofEpochMilli(refused.pointMillis()) + ")";
         return switch (refused.obstacle()) {
-            case NO_HISTORY -> new RequestFailure(ErrorCode.COMPACTED,
-                    "no policy keeps the history of " + name + "; an administrator can add one for later changes with 'concord history policy put'");
-            case TOO_OLD -> new RequestFailure(ErrorCode.COMPACTED, "the history of " + name + " reaches back only to " + point);
+            case NO_HISTORY ->
+                new RequestFailure(
+                        ErrorCode.COMPACTED,
+                        "no policy keeps the history of " + name
+                                + "; an administrator can add one for later changes with 'concord history policy put'");
+            case TOO_OLD ->
+                new RequestFailure(ErrorCode.COMPACTED, "the history of " + name + " reaches back only to " + point);
             case NO_CHANGE -> new RequestFailure(ErrorCode.NOT_FOUND, "the history has no such change of " + name);
-            case CHANGED -> new RequestFailure(ErrorCode.PRECONDITION_FAILED,
-                    name + " has changed again at " + point + ", so nothing was undone; see its history first");
-            case ENDED -> new RequestFailure(ErrorCode.CONFLICT,
-                    "the version of " + name + " from " + point + " has expired, or its lease has ended; read it from the history and put it again");
-            case EXISTS -> new RequestFailure(ErrorCode.PRECONDITION_FAILED,
-                    name + " exists with other contents, so nothing was changed; allow to overwrite it, or choose another prefix");
-            case INVALID_KEY -> new RequestFailure(ErrorCode.INVALID_KEY,
-                    "the new key of " + name + " would be empty or have more than " + Limits.KEY_BYTES_MAX + " bytes; choose another prefix");
+            case CHANGED ->
+                new RequestFailure(
+                        ErrorCode.PRECONDITION_FAILED,
+                        name + " has changed again at " + point + ", so nothing was undone; see its history first");
+            case ENDED ->
+                new RequestFailure(
+                        ErrorCode.CONFLICT,
+                        "the version of " + name + " from " + point
+                                + " has expired, or its lease has ended; read it from the history and put it again");
+            case EXISTS ->
+                new RequestFailure(
+                        ErrorCode.PRECONDITION_FAILED,
+                        name
+                                + " exists with other contents, so nothing was changed; allow to overwrite it, or choose another prefix");
+            case INVALID_KEY ->
+                new RequestFailure(
+                        ErrorCode.INVALID_KEY,
+                        "the new key of " + name + " would be empty or have more than " + Limits.KEY_BYTES_MAX
+                                + " bytes; choose another prefix");
         };
     }
 
@@ -232,7 +248,9 @@ public record Refusals(String subject)
     }
 
     private static RequestFailure tooLargeEdit(String excess) {
-        return new RequestFailure(ErrorCode.TOO_LARGE, "one commit would " + excess + "; this limit is fixed, so use longer prefixes, one after the other");
+        return new RequestFailure(
+                ErrorCode.TOO_LARGE,
+                "one commit would " + excess + "; this limit is fixed, so use longer prefixes, one after the other");
     }
 
     private static RequestFailure full(String rule, String advice) {

@@ -1,12 +1,11 @@
 package io.concord.server.service;
 
-import io.concord.core.command.Edit;
-import io.concord.core.state.Preview;
 import io.concord.core.access.Decision;
 import io.concord.core.access.Identity;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.command.Command;
+import io.concord.core.command.Edit;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
 import io.concord.core.model.EntryName;
@@ -19,6 +18,7 @@ import io.concord.core.operation.Reply;
 import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.Preview;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;

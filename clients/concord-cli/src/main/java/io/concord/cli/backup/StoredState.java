@@ -1,11 +1,11 @@
 package io.concord.cli.backup;
 
-import io.concord.raft.consensus.MembershipCodec;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.command.CommandCodec;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
 import io.concord.raft.consensus.Entry;
+import io.concord.raft.consensus.MembershipCodec;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.Identity;
 import io.concord.raft.storage.UntouchedDisk;

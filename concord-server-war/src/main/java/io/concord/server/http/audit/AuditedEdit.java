@@ -1,12 +1,13 @@
 package io.concord.server.http.audit;
 
-import io.concord.server.audit.AuditEvent;
 import io.concord.core.command.Edit;
-import io.concord.core.model.EntryName;
-import java.time.Instant;
-import java.util.List;
 import io.concord.core.history.Point;
 import io.concord.core.history.Scope;
+import io.concord.core.model.EntryName;
+import io.concord.server.audit.AuditEvent;
+import java.time.Instant;
+import java.util.List;
+
 /** Describes an edit for the audit log with names and numbers, never with a value. */
 final class AuditedEdit implements Edit.Handler<AuditEvent> {
     /** Maximum number of keys in one record. */
@@ -33,8 +34,14 @@ final class AuditedEdit implements Edit.Handler<AuditEvent> {
 
     @Override
     public AuditEvent importEntries(Edit.Import entries) {
-        var names = entries.items().stream().map(item -> new EntryName(entries.namespace(), item.key())).toList();
-        return with(AuditedOperation.named("import").with("namespace", entries.namespace().name()).with("prune", entries.prune()), names);
+        var names = entries.items().stream()
+                .map(item -> new EntryName(entries.namespace(), item.key()))
+                .toList();
+        return with(
+                AuditedOperation.named("import")
+                        .with("namespace", entries.namespace().name())
+                        .with("prune", entries.prune()),
+                names);
     }
 
     @Override
@@ -48,7 +55,9 @@ final class AuditedEdit implements Edit.Handler<AuditEvent> {
     private static AuditEvent with(AuditEvent event, List<EntryName> names) {
         var first = names.stream()
                 .limit(KEYS_MAX)
-                .map(name -> new AuditEvent().with("namespace", name.namespace().name()).with("key", name.key().text()));
+                .map(name -> new AuditEvent()
+                        .with("namespace", name.namespace().name())
+                        .with("key", name.key().text()));
         return event.with("entries", names.size()).with("keys", first.toList());
     }
 }

@@ -1,8 +1,8 @@
 package io.concord.server.http.audit;
 
+import io.concord.core.command.Administration;
 import io.concord.core.command.Edit;
 import io.concord.core.history.Scope;
-import io.concord.core.command.Administration;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;

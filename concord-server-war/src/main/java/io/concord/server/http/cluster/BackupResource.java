@@ -1,9 +1,8 @@
 package io.concord.server.http.cluster;
 
-import io.concord.core.protocol.QueryParameters;
-import java.util.Set;
 import io.concord.core.backup.BackupWriter;
 import io.concord.core.protocol.Headers;
+import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.StoreResource;
@@ -18,6 +17,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Streams a backup of the whole store. The end of the stream shows that the backup is complete. */
@@ -38,7 +38,8 @@ public class BackupResource extends StoreResource {
     public CompletionStage<Response> backUp() {
         var query = query(Set.of(QueryParameters.TIMEOUT, QueryParameters.HISTORY));
         boolean hasHistory = query.flag(QueryParameters.HISTORY);
-        return streams.continued(backups.backUp(caller(), requests.deadline(query)), backup -> response(backup, hasHistory));
+        return streams.continued(
+                backups.backUp(caller(), requests.deadline(query)), backup -> response(backup, hasHistory));
     }
 
     private static Response response(OnlineBackup backup, boolean hasHistory) {

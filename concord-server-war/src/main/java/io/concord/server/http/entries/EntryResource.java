@@ -40,7 +40,11 @@ public abstract class EntryResource extends StoreResource {
             QueryParameters.TAG,
             QueryParameters.RETURN);
     private static final Set<String> READ_PARAMETERS = Set.of(
-            QueryParameters.NAMESPACE, QueryParameters.KEY, QueryParameters.TIMEOUT, QueryParameters.CONSISTENCY, QueryParameters.REVISION);
+            QueryParameters.NAMESPACE,
+            QueryParameters.KEY,
+            QueryParameters.TIMEOUT,
+            QueryParameters.CONSISTENCY,
+            QueryParameters.REVISION);
     private static final Set<String> DELETE_PARAMETERS =
             Set.of(QueryParameters.NAMESPACE, QueryParameters.KEY, QueryParameters.TIMEOUT, QueryParameters.RETURN);
     private static final Set<String> OPERATION_PARAMETERS = Set.of(

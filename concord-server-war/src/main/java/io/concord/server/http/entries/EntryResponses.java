@@ -1,10 +1,9 @@
 package io.concord.server.http.entries;
 
-import io.concord.server.service.HistoryService;
-import io.concord.core.history.Point;
-import io.concord.core.history.Scope;
 import static io.concord.server.json.JsonFactory.JSON;
 
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Namespace;
@@ -17,6 +16,7 @@ import io.concord.core.protocol.Headers;
 import io.concord.core.state.KeyspaceView;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.http.problems.RefusalProblems;
+import io.concord.server.service.HistoryService;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.WriteContext;
 import jakarta.json.JsonArrayBuilder;
@@ -66,7 +66,8 @@ public final class EntryResponses {
         return past.gap(Scope.of(at), point)
                 .map(gap -> refused(view, gap))
                 .or(() -> past.entryAt(at, point).map(entry -> found(view, at, entry, conditions)))
-                .orElseGet(() -> notFound("no entry '" + at + "' at revision " + revision, view.revision()).build());
+                .orElseGet(() -> notFound("no entry '" + at + "' at revision " + revision, view.revision())
+                        .build());
     }
 
     private Response found(KeyspaceView view, EntryName at, Entry entry, ReadConditions conditions) {

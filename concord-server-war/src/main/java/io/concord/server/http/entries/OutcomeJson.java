@@ -1,10 +1,10 @@
 package io.concord.server.http.entries;
 
-import io.concord.core.command.Edited;
 import static io.concord.server.json.JsonFactory.JSON;
 
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.command.AdministrationRefusal;
+import io.concord.core.command.Edited;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
@@ -232,7 +232,10 @@ public final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Admin
 
     @Override
     public JsonObject historyChanged(AdministrationOutcome.HistoryChanged changed) {
-        return head("history-changed", changed).add("existed", changed.existed()).add("dropped", changed.dropped()).build();
+        return head("history-changed", changed)
+                .add("existed", changed.existed())
+                .add("dropped", changed.dropped())
+                .build();
     }
 
     /** Returns the revision and the numbers of an undo, import, copy or move. */

@@ -1,17 +1,18 @@
 package io.concord.server.http.history;
 
-import java.util.Base64;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
-import io.concord.core.wire.EntryFormat;
-import io.concord.core.model.EntryName;
 import io.concord.core.format.FormatException;
+import io.concord.core.history.Version;
+import io.concord.core.model.EntryName;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.wire.EntryFormat;
+import io.concord.server.http.requests.Query;
+import io.concord.server.service.RequestFailure;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import io.concord.server.http.requests.Query;
-import io.concord.core.protocol.QueryParameters;
-import io.concord.server.service.RequestFailure;
-import io.concord.core.history.Version;
+
 /**
  * The end of a page of versions or differences. Opaque to callers and valid on every node: u8 version 1, i32 hash of the query,
  * i64 revision, name, in base64url.
@@ -47,12 +48,15 @@ record Cursor(long revision, EntryName last) {
         } catch (IllegalArgumentException | FormatException e) {
             // Refused below.
         }
-        throw RequestFailure.invalid("query parameter '" + QueryParameters.CURSOR + "' does not belong to this request; start again without it");
+        throw RequestFailure.invalid("query parameter '" + QueryParameters.CURSOR
+                + "' does not belong to this request; start again without it");
     }
 
     String text(Query query) {
         var out = new ByteWriter().u8(VERSION).i32(hash(query)).i64(revision);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(EntryFormat.writeName(out, last).toByteArray());
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(EntryFormat.writeName(out, last).toByteArray());
     }
 
     /** Returns whether a version is on a later page: older, or of the same commit with a greater name. */

@@ -1,31 +1,33 @@
 package io.concord.server.http.history;
 
-import java.util.concurrent.CompletionStage;
-import jakarta.enterprise.context.Dependent;
-import io.concord.core.history.Difference;
-import io.concord.core.model.EntryName;
-import io.concord.server.http.entries.EntryResponses;
-import jakarta.ws.rs.GET;
-import io.concord.server.service.HistoryService;
-import jakarta.inject.Inject;
-import io.concord.core.state.KeyspaceView;
-import java.util.List;
-import io.concord.server.config.NodeConfig;
-import java.util.Optional;
-import io.concord.core.state.Past;
-import java.nio.file.Path;
-import io.concord.core.history.Point;
-import io.concord.server.http.requests.Query;
-import io.concord.core.protocol.QueryParameters;
-import jakarta.ws.rs.core.Response;
-import io.concord.core.protocol.Routes;
-import io.concord.core.history.Scope;
-import java.util.Set;
-import io.concord.server.http.entries.StoreResource;
-import io.concord.server.service.StoreService;
-import java.util.stream.Stream;
-import io.concord.core.history.Version;
 import static io.concord.server.json.JsonFactory.JSON;
+
+import io.concord.core.history.Difference;
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
+import io.concord.core.history.Version;
+import io.concord.core.model.EntryName;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.Routes;
+import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.Past;
+import io.concord.server.config.NodeConfig;
+import io.concord.server.http.entries.EntryResponses;
+import io.concord.server.http.entries.StoreResource;
+import io.concord.server.http.requests.Query;
+import io.concord.server.service.HistoryService;
+import io.concord.server.service.StoreService;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
 /** The entries of a key or prefix that differ between two points, page by page and in the order of their keys. */
 @Path(Routes.DIFF)
 @Dependent
@@ -93,7 +95,9 @@ public class DiffResource extends StoreResource {
         int limit = query.count(QueryParameters.LIMIT, HistoryResource.LIMIT_DEFAULT, HistoryResource.LIMIT_MAX);
         boolean keysOnly = query.flag(QueryParameters.KEYS_ONLY);
         var after = Cursor.of(query).map(Cursor::last);
-        var rest = all.filter(one -> after.map(name -> one.name().compareTo(name) > 0).orElse(true)).iterator();
+        var rest = all.filter(
+                        one -> after.map(name -> one.name().compareTo(name) > 0).orElse(true))
+                .iterator();
         var json = new HistoryJson(store);
         var differences = JSON.createArrayBuilder();
         Difference last = null;

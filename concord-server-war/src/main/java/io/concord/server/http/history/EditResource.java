@@ -1,25 +1,27 @@
 package io.concord.server.http.history;
 
-import java.util.concurrent.CompletionStage;
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.command.Edit;
 import io.concord.core.command.Edited;
-import io.concord.server.http.entries.EntryResponses;
-import java.util.function.Function;
-import java.util.HashSet;
-import io.concord.server.service.HistoryService;
-import java.util.List;
-import io.concord.server.config.NodeConfig;
-import io.concord.server.http.entries.OutcomeJson;
-import io.concord.core.state.Preview;
-import io.concord.server.http.requests.Query;
-import io.concord.core.protocol.QueryParameters;
 import io.concord.core.operation.Refusal;
-import io.concord.server.http.problems.RefusalProblems;
-import io.concord.server.http.requests.Requests;
-import jakarta.ws.rs.core.Response;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.state.Preview;
+import io.concord.server.config.NodeConfig;
+import io.concord.server.http.entries.EntryResponses;
+import io.concord.server.http.entries.OutcomeJson;
 import io.concord.server.http.entries.StoreResource;
+import io.concord.server.http.problems.RefusalProblems;
+import io.concord.server.http.requests.Query;
+import io.concord.server.http.requests.Requests;
+import io.concord.server.service.HistoryService;
 import io.concord.server.service.StoreService;
-import static io.concord.server.json.JsonFactory.JSON;
+import jakarta.ws.rs.core.Response;
+import java.util.HashSet;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
 /** Base class of the resources that change many entries in one commit. With {@code dry-run} they answer with the differences. */
 public abstract class EditResource extends StoreResource {
     private static final String ABOUT = "the entry";
@@ -49,7 +51,8 @@ public abstract class EditResource extends StoreResource {
             return edit -> history.preview(caller, edit, deadline).thenApply(this::previewed);
         }
         var write = requests.context(request, query);
-        return edit -> carryOut(write, edit, ABOUT, (Edited done) -> EntryResponses.json(OutcomeJson.edited(done), done.revision()));
+        return edit -> carryOut(
+                write, edit, ABOUT, (Edited done) -> EntryResponses.json(OutcomeJson.edited(done), done.revision()));
     }
 
     /** Lists all differences. When the answer is full, the others have no values. */

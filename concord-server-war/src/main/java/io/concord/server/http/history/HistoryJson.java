@@ -1,21 +1,23 @@
 package io.concord.server.http.history;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.history.ChangeKind;
 import io.concord.core.history.Difference;
-import java.time.Duration;
-import io.concord.core.model.Entry;
-import io.concord.server.http.entries.EntryJson;
-import io.concord.core.model.EntryName;
 import io.concord.core.history.HistoryPolicy;
-import java.time.Instant;
+import io.concord.core.history.Point;
+import io.concord.core.history.Version;
+import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
+import io.concord.server.http.entries.EntryJson;
+import io.concord.server.service.StoreService;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
-import io.concord.core.history.Point;
-import io.concord.server.service.StoreService;
-import io.concord.core.history.Version;
-import static io.concord.server.json.JsonFactory.JSON;
+
 /** Converts versions and differences to JSON for one answer, and counts the bytes of their values. Not thread-safe. */
 final class HistoryJson {
     /** Total size of the values at which an answer is full. */
@@ -58,7 +60,9 @@ final class HistoryJson {
         if (policy.versions() != HistoryPolicy.ALL_VERSIONS) {
             object.add("versions", policy.versions());
         }
-        return policy.ageMillis() == 0 ? object : object.add("age", Duration.ofMillis(policy.ageMillis()).toString());
+        return policy.ageMillis() == 0
+                ? object
+                : object.add("age", Duration.ofMillis(policy.ageMillis()).toString());
     }
 
     private static JsonObjectBuilder point(Point point) {

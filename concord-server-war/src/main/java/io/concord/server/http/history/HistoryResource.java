@@ -1,33 +1,35 @@
 package io.concord.server.http.history;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
+import io.concord.core.access.Permission;
+import io.concord.core.access.Verb;
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
-import io.concord.server.service.Caller;
-import java.util.concurrent.CompletionStage;
-import jakarta.ws.rs.DELETE;
-import jakarta.enterprise.context.Dependent;
+import io.concord.core.history.Scope;
+import io.concord.core.history.Version;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.Routes;
+import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.Past;
+import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
-import jakarta.ws.rs.GET;
+import io.concord.server.http.entries.StoreResource;
+import io.concord.server.http.requests.Query;
+import io.concord.server.service.Caller;
 import io.concord.server.service.HistoryService;
+import io.concord.server.service.StoreService;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
-import io.concord.core.state.KeyspaceView;
-import io.concord.server.config.NodeConfig;
-import io.concord.core.state.Past;
-import java.nio.file.Path;
-import io.concord.core.access.Permission;
-import io.concord.server.http.requests.Query;
-import io.concord.core.protocol.QueryParameters;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import io.concord.core.protocol.Routes;
-import io.concord.core.history.Scope;
 import java.util.Set;
-import io.concord.server.http.entries.StoreResource;
-import io.concord.server.service.StoreService;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import io.concord.core.access.Verb;
-import io.concord.core.history.Version;
-import static io.concord.server.json.JsonFactory.JSON;
+
 /** The versions of a key, of a prefix or of one commit, page by page and the newest first. */
 @Path(Routes.HISTORY)
 @Dependent
@@ -94,7 +96,8 @@ public class HistoryResource extends StoreResource {
     }
 
     private static Response answer(KeyspaceView view, JsonObjectBuilder body) {
-        return EntryResponses.json(body.add("revision", view.revision()), view.revision()).build();
+        return EntryResponses.json(body.add("revision", view.revision()), view.revision())
+                .build();
     }
 
     private JsonObjectBuilder ofCommit(Caller caller, KeyspaceView view, long revision, Query query) {
@@ -109,14 +112,20 @@ public class HistoryResource extends StoreResource {
             return page(past.versions(scope.name()).stream(), query);
         }
         long newest = Cursor.of(query).map(Cursor::revision).orElse(Long.MAX_VALUE);
-        return page(past.changesUpTo(newest).filter(change -> scope.contains(change.name())).map(past::version), query);
+        return page(
+                past.changesUpTo(newest)
+                        .filter(change -> scope.contains(change.name()))
+                        .map(past::version),
+                query);
     }
 
     private JsonObjectBuilder page(Stream<Version> all, Query query) {
         int limit = query.count(QueryParameters.LIMIT, LIMIT_DEFAULT, LIMIT_MAX);
         boolean keysOnly = query.flag(QueryParameters.KEYS_ONLY);
         var cursor = Cursor.of(query);
-        var rest = all.filter(version -> cursor.map(last -> last.precedes(version)).orElse(true)).iterator();
+        var rest = all.filter(
+                        version -> cursor.map(last -> last.precedes(version)).orElse(true))
+                .iterator();
         var json = new HistoryJson(store);
         var versions = JSON.createArrayBuilder();
         Version last = null;
@@ -125,6 +134,8 @@ public class HistoryResource extends StoreResource {
             versions.add(json.version(last, keysOnly));
         }
         var body = JSON.createObjectBuilder().add("versions", versions);
-        return last == null || !rest.hasNext() ? body : body.add("cursor", new Cursor(last.point().revision(), last.name()).text(query));
+        return last == null || !rest.hasNext()
+                ? body
+                : body.add("cursor", new Cursor(last.point().revision(), last.name()).text(query));
     }
 }

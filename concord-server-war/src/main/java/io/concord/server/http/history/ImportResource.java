@@ -1,32 +1,33 @@
 package io.concord.server.http.history;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletionStage;
-import jakarta.ws.rs.Consumes;
-import jakarta.enterprise.context.Dependent;
 import io.concord.core.command.Edit;
 import io.concord.core.model.Expiry;
-import io.concord.server.http.entries.ExpiryParameters;
-import jakarta.inject.Inject;
-import java.io.InputStream;
 import io.concord.core.model.InvalidValueException;
-import io.concord.server.http.json.JsonBody;
-import io.concord.server.http.json.JsonMembers;
-import jakarta.json.JsonObject;
 import io.concord.core.model.Key;
 import io.concord.core.model.Limits;
-import jakarta.ws.rs.core.MediaType;
-import io.concord.server.config.NodeConfig;
-import jakarta.ws.rs.POST;
-import java.nio.file.Path;
-import io.concord.core.protocol.QueryParameters;
-import io.concord.server.service.RequestFailure;
-import jakarta.ws.rs.core.Response;
-import io.concord.core.protocol.Routes;
-import java.util.Set;
-import io.concord.server.service.StoreService;
 import io.concord.core.model.Tags;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.Routes;
+import io.concord.server.config.NodeConfig;
+import io.concord.server.http.entries.ExpiryParameters;
 import io.concord.server.http.entries.ValueJson;
+import io.concord.server.http.json.JsonBody;
+import io.concord.server.http.json.JsonMembers;
+import io.concord.server.service.RequestFailure;
+import io.concord.server.service.StoreService;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
 /** Writes many entries in one commit, and leaves those alone that would not change. */
 @Path(Routes.IMPORT)
 @Dependent
@@ -69,6 +70,8 @@ public class ImportResource extends EditResource {
                 new Key(JsonMembers.string(entry, "key")),
                 ValueJson.read(entry),
                 Tags.of(JsonMembers.strings(entry, "tags")),
-                entry.containsKey("ttl") ? ExpiryParameters.ofTtl(JsonMembers.string(entry, "ttl")) : Expiry.byDefault());
+                entry.containsKey("ttl")
+                        ? ExpiryParameters.ofTtl(JsonMembers.string(entry, "ttl"))
+                        : Expiry.byDefault());
     }
 }

@@ -1,16 +1,17 @@
 package io.concord.server.http.history;
 
-import java.util.concurrent.CompletionStage;
-import jakarta.ws.rs.Consumes;
+import io.concord.core.protocol.Routes;
+import io.concord.server.config.NodeConfig;
+import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.core.MediaType;
-import io.concord.server.config.NodeConfig;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
-import java.nio.file.Path;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import io.concord.core.protocol.Routes;
-import io.concord.server.service.StoreService;
+import java.util.concurrent.CompletionStage;
+
 /** Moves all entries of a prefix to another prefix in one commit. */
 @Path(Routes.MOVE)
 @Dependent

@@ -1,31 +1,33 @@
 package io.concord.server.http.history;
 
+import static io.concord.server.json.JsonFactory.JSON;
+
 import io.concord.core.command.Administration;
-import java.util.concurrent.CompletionStage;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.DELETE;
-import jakarta.enterprise.context.Dependent;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.Scope;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.Routes;
+import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.ExpiryParameters;
-import jakarta.ws.rs.GET;
-import java.util.HashSet;
-import io.concord.core.history.HistoryPolicy;
-import io.concord.server.service.HistoryService;
-import jakarta.inject.Inject;
-import java.util.List;
-import jakarta.ws.rs.core.MediaType;
-import io.concord.server.config.NodeConfig;
-import jakarta.ws.rs.PUT;
-import java.nio.file.Path;
-import io.concord.server.http.requests.Query;
-import io.concord.core.protocol.QueryParameters;
-import io.concord.server.service.RequestFailure;
-import jakarta.ws.rs.core.Response;
-import io.concord.core.protocol.Routes;
-import io.concord.core.history.Scope;
 import io.concord.server.http.entries.StoreResource;
+import io.concord.server.http.requests.Query;
+import io.concord.server.service.HistoryService;
+import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
-import static io.concord.server.json.JsonFactory.JSON;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.HashSet;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
 /** The history policies. Only administrators see and change them. */
 @Path(Routes.HISTORY_POLICIES)
 @Dependent
@@ -60,8 +62,8 @@ public class PolicyResource extends StoreResource {
         var age = query.single(QueryParameters.AGE).map(text -> ExpiryParameters.ttlMillis(QueryParameters.AGE, text));
         long versions = query.number(QueryParameters.VERSIONS, age.isPresent() ? HistoryPolicy.ALL_VERSIONS : -1);
         if (versions < 0 || versions > HistoryPolicy.ALL_VERSIONS) {
-            throw RequestFailure.invalid("a policy needs ?" + QueryParameters.VERSIONS + "= from 0 to " + HistoryPolicy.ALL_VERSIONS
-                    + ", ?" + QueryParameters.AGE + "= such as 30d, or both");
+            throw RequestFailure.invalid("a policy needs ?" + QueryParameters.VERSIONS + "= from 0 to "
+                    + HistoryPolicy.ALL_VERSIONS + ", ?" + QueryParameters.AGE + "= such as 30d, or both");
         }
         var put = new Administration.PutHistoryPolicy(new HistoryPolicy(prefix(query), (int) versions, age.orElse(0L)));
         return carryOut(requests.context(request, query), put, ABOUT, HistoryResource::changed);

@@ -1,23 +1,24 @@
 package io.concord.server.http.history;
 
-import java.time.DateTimeException;
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
 import io.concord.core.model.EntryName;
-import io.concord.core.protocol.ErrorCode;
 import io.concord.core.model.Escaped;
-import io.concord.server.service.HistoryService;
-import java.time.Instant;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
-import io.concord.core.state.KeyspaceView;
 import io.concord.core.model.Namespace;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.state.KeyspaceView;
+import io.concord.server.http.requests.Query;
+import io.concord.server.service.HistoryService;
+import io.concord.server.service.RequestFailure;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
-import io.concord.core.history.Point;
-import io.concord.server.http.requests.Query;
-import io.concord.core.protocol.QueryParameters;
-import io.concord.server.service.RequestFailure;
-import io.concord.core.history.Scope;
+
 /** Reads the keys and the points in the past that a query names. */
 final class Scopes {
     private static final Pattern REVISION = Pattern.compile("\\d{1,18}");
@@ -32,8 +33,11 @@ final class Scopes {
     static Scope scope(Query query) {
         var key = query.single(QueryParameters.KEY);
         if (key.isEmpty()) {
-            return Scope.prefix(namespace(query), query.single(QueryParameters.PREFIX)
-                    .orElseThrow(() -> RequestFailure.invalid("this request needs ?key= or ?prefix= (an empty prefix means all entries)")));
+            return Scope.prefix(
+                    namespace(query),
+                    query.single(QueryParameters.PREFIX)
+                            .orElseThrow(() -> RequestFailure.invalid(
+                                    "this request needs ?key= or ?prefix= (an empty prefix means all entries)")));
         }
         query.refuse(QueryParameters.PREFIX);
         try {

@@ -1,21 +1,22 @@
 package io.concord.server.http.history;
 
-import java.util.concurrent.CompletionStage;
-import jakarta.ws.rs.Consumes;
-import jakarta.enterprise.context.Dependent;
 import io.concord.core.command.Edit;
-import io.concord.server.service.HistoryService;
-import jakarta.inject.Inject;
-import java.util.List;
-import jakarta.ws.rs.core.MediaType;
-import io.concord.server.config.NodeConfig;
-import jakarta.ws.rs.POST;
-import java.nio.file.Path;
 import io.concord.core.protocol.QueryParameters;
-import io.concord.server.service.RequestFailure;
-import jakarta.ws.rs.core.Response;
 import io.concord.core.protocol.Routes;
+import io.concord.server.config.NodeConfig;
+import io.concord.server.service.HistoryService;
+import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
 /** Takes changes back in one new commit: the newest change of a key, a whole commit, or all changes of a key or prefix since a point. */
 @Path(Routes.UNDO)
 @Dependent
@@ -28,25 +29,33 @@ public class UndoResource extends EditResource {
     @POST
     @Consumes(MediaType.WILDCARD)
     public CompletionStage<Response> undo() {
-        var query = editQuery(QueryParameters.KEY, QueryParameters.PREFIX, QueryParameters.REVISION, QueryParameters.TO, QueryParameters.UNCHANGED_SINCE);
+        var query = editQuery(
+                QueryParameters.KEY,
+                QueryParameters.PREFIX,
+                QueryParameters.REVISION,
+                QueryParameters.TO,
+                QueryParameters.UNCHANGED_SINCE);
         var editor = editor(query);
         var commit = Scopes.commit(query);
         if (commit.isPresent()) {
             query.refuse(QueryParameters.TO, QueryParameters.UNCHANGED_SINCE);
-            return history.undoOf(caller(), commit.getAsLong(), requests.deadline(query)).thenCompose(editor);
+            return history.undoOf(caller(), commit.getAsLong(), requests.deadline(query))
+                    .thenCompose(editor);
         }
         var scope = Scopes.scope(query);
         long unchangedSince = query.revision(QueryParameters.UNCHANGED_SINCE, Long.MAX_VALUE);
         var to = Scopes.point(query, QueryParameters.TO);
         if (to.isEmpty() && scope.isPrefix()) {
-            throw RequestFailure.invalid("the undo of a prefix needs ?" + QueryParameters.TO + "= with a revision or a time");
+            throw RequestFailure.invalid(
+                    "the undo of a prefix needs ?" + QueryParameters.TO + "= with a revision or a time");
         }
         var undo = to.<Edit>map(point -> new Edit.UndoTo(scope, point, unchangedSince))
                 .orElseGet(() -> new Edit.UndoNewest(scope.name(), unchangedSince));
-        return store.read(caller(), List.of(HistoryService.reading(scope)), requests.deadline(query)).thenCompose(view -> {
-            HistoryService.pastOf(view);
-            to.ifPresent(point -> Scopes.requireReached(view, point));
-            return editor.apply(undo);
-        });
+        return store.read(caller(), List.of(HistoryService.reading(scope)), requests.deadline(query))
+                .thenCompose(view -> {
+                    HistoryService.pastOf(view);
+                    to.ifPresent(point -> Scopes.requireReached(view, point));
+                    return editor.apply(undo);
+                });
     }
 }

@@ -104,7 +104,8 @@ public final class Query {
     public long revision(String name, long otherwise) {
         long revision = number(name, otherwise);
         if (revision < 0) {
-            throw RequestFailure.invalid("query parameter '" + name + "' is " + revision + "; a revision is at least 0");
+            throw RequestFailure.invalid(
+                    "query parameter '" + name + "' is " + revision + "; a revision is at least 0");
         }
         return revision;
     }

@@ -1,14 +1,14 @@
 package io.concord.server.raft.node;
 
-import java.util.OptionalLong;
-import io.concord.core.state.Past;
 import io.concord.core.command.Command;
 import io.concord.core.command.Ticked;
 import io.concord.core.operation.Reply;
+import io.concord.core.state.Past;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.service.Deadline;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
@@ -48,7 +48,9 @@ final class Ticker {
      */
     static Command.Tick tick(Clock clock, Past past, long memoryBytesMax) {
         long share = Math.max(1, memoryBytesMax / 100 * HISTORY_PERCENT);
-        return new Command.Tick(clock.millis(), past.isKept() && past.bytesMax() != share ? OptionalLong.of(share) : OptionalLong.empty());
+        return new Command.Tick(
+                clock.millis(),
+                past.isKept() && past.bytesMax() != share ? OptionalLong.of(share) : OptionalLong.empty());
     }
 
     /** Writes ticks until everything that is due has expired. */

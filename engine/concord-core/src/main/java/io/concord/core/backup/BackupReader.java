@@ -68,7 +68,8 @@ public final class BackupReader {
             return null;
         }
         var record = RecordFormat.decode(bytes);
-        BackupTally.require(hasHistory() || !record.isHistory(), "history, which its version " + version + " cannot have");
+        BackupTally.require(
+                hasHistory() || !record.isHistory(), "history, which its version " + version + " cannot have");
         tally = tally.with(record);
         return bytes;
     }

@@ -1,13 +1,13 @@
 package io.concord.core.backup;
 
 import io.concord.core.history.KeptChange;
-import java.util.List;
 import io.concord.core.history.StoredPolicy;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
 import io.concord.core.model.TokenSelector;
+import java.util.List;
 
 /**
  * One record of a backup. Records are in the order of the types below, except that the entries of a namespace follow it directly.

@@ -1,11 +1,11 @@
 package io.concord.core.backup;
 
-import io.concord.core.history.HistoryFormat;
-import io.concord.core.history.StoredPolicy;
 import io.concord.core.access.RuleFormat;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
+import io.concord.core.history.HistoryFormat;
+import io.concord.core.history.StoredPolicy;
 import io.concord.core.model.Entry;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Lifetime;

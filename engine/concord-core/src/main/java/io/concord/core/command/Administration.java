@@ -1,12 +1,12 @@
 package io.concord.core.command;
 
-import io.concord.core.model.EntryName;
-import io.concord.core.history.HistoryPolicy;
-import io.concord.core.history.Scope;
 import io.concord.core.access.Rule;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.BackupTotals;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.Scope;
+import io.concord.core.model.EntryName;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Precondition;

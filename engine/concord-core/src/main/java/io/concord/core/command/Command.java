@@ -1,10 +1,10 @@
 package io.concord.core.command;
 
-import java.util.OptionalLong;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Limits;
 import io.concord.core.operation.Operation;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * An entry of the Raft log: a request to change the store. It contains everything that is needed to apply it, so that every
@@ -78,7 +78,8 @@ public sealed interface Command {
         public Tick {
             Limits.requireTime(timeMillis);
             if (historyBytesMax.orElse(1) < 1) {
-                throw new InvalidValueException("share of the history is " + historyBytesMax.getAsLong() + " bytes; it must be at least 1");
+                throw new InvalidValueException(
+                        "share of the history is " + historyBytesMax.getAsLong() + " bytes; it must be at least 1");
             }
         }
 

@@ -1,6 +1,5 @@
 package io.concord.core.command;
 
-import java.util.OptionalLong;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
@@ -13,6 +12,7 @@ import io.concord.core.wire.EntryFormat;
 import io.concord.core.wire.TokenFormat;
 import java.util.ArrayList;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The binary format of a command in the log. Numbers are big-endian; a string is a u16 length and UTF-8; bytes are an i32 length
@@ -129,7 +129,8 @@ public final class CommandCodec {
         if ((flags & REASON) != 0 && reason.isEmpty()) {
             throw new FormatException("command contains an empty reason, which must be omitted");
         }
-        var origin = new Origin(author, token, new RequestId(in.string()), in.i64(), in.i64(), permissions, in.i64(), reason);
+        var origin = new Origin(
+                author, token, new RequestId(in.string()), in.i64(), in.i64(), permissions, in.i64(), reason);
         long deadlineMillis = in.i64();
         if (deadlineMillis < 0) {
             throw new FormatException("command has a negative deadline: " + deadlineMillis);
@@ -162,7 +163,10 @@ public final class CommandCodec {
         @Override
         public ByteWriter tick(Command.Tick tick) {
             var share = tick.historyBytesMax();
-            var out = new ByteWriter().u8(version).u8(share.isPresent() ? TICK_WITH_SHARE : TICK).i64(tick.timeMillis());
+            var out = new ByteWriter()
+                    .u8(version)
+                    .u8(share.isPresent() ? TICK_WITH_SHARE : TICK)
+                    .i64(tick.timeMillis());
             share.ifPresent(out::i64);
             return out;
         }
@@ -173,7 +177,9 @@ public final class CommandCodec {
             var permissions = origin.leases();
             boolean extraordinary = !permissions.equals(LeasePermissions.OWN);
             boolean hasReason = !origin.reason().isEmpty() && version >= FIRST_VERSION_WITH_REASON;
-            out.u8((origin.token().isPresent() ? TOKEN : 0) | (extraordinary ? LEASE_PERMISSIONS : 0) | (hasReason ? REASON : 0));
+            out.u8((origin.token().isPresent() ? TOKEN : 0)
+                    | (extraordinary ? LEASE_PERMISSIONS : 0)
+                    | (hasReason ? REASON : 0));
             origin.token().ifPresent(token -> TokenFormat.write(out, token));
             if (extraordinary) {
                 out.bool(permissions.ofOthers()).i32(permissions.grantedMax());

@@ -21,7 +21,8 @@ public final class CommandLevel {
                 || operation instanceof Administration.PutHistoryPolicy
                 || operation instanceof Administration.DeleteHistoryPolicy
                 || operation instanceof Administration.PurgeHistory
-                || (operation instanceof Administration.RestorePart part && part.records().stream().anyMatch(BackupRecord::isHistory))) {
+                || (operation instanceof Administration.RestorePart part
+                        && part.records().stream().anyMatch(BackupRecord::isHistory))) {
             return FormatLevel.HISTORY;
         }
         return FormatLevel.FIRST;

@@ -1,20 +1,21 @@
 package io.concord.core.command;
 
+import io.concord.core.format.Utf8;
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
-import java.util.List;
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.Operation;
-import java.util.Optional;
-import io.concord.core.history.Point;
-import io.concord.core.history.Scope;
 import io.concord.core.model.Tags;
-import java.util.TreeSet;
-import io.concord.core.format.Utf8;
 import io.concord.core.model.Value;
+import io.concord.core.operation.Operation;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
 /**
  * An operation that changes many entries in one commit. The state machine finds the changes, and leaves out those without an
  * effect. So an edit can be tried on a view first, and a retry is the same request. Its outcome is {@link Edited}.
@@ -59,7 +60,10 @@ public sealed interface Edit extends Operation {
     record Item(Key key, Value value, Tags tags, Expiry expiry) {
         /** Returns the size that counts towards {@link Limits#IMPORT_BYTES_MAX}. */
         public long bytes() {
-            return (long) Utf8.lengthBytes(key.text()) + value.size() + value.contentType().length() + tags.bytes();
+            return Utf8.lengthBytes(key.text())
+                    + value.size()
+                    + value.contentType().length()
+                    + tags.bytes();
         }
     }
 
@@ -95,7 +99,8 @@ public sealed interface Edit extends Operation {
     record Copy(Scope from, Scope to, boolean move, boolean overwrite) implements Edit {
         public Copy {
             if (!from.isPrefix() || !to.isPrefix() || from.equals(to)) {
-                throw new InvalidValueException("a copy from the " + from + " to the " + to + " needs two different prefixes");
+                throw new InvalidValueException(
+                        "a copy from the " + from + " to the " + to + " needs two different prefixes");
             }
         }
 

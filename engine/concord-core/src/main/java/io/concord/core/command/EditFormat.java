@@ -1,18 +1,19 @@
 package io.concord.core.command;
 
-import java.util.ArrayList;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
-import io.concord.core.wire.EntryFormat;
-import io.concord.core.wire.ExpiryFormat;
 import io.concord.core.format.FormatException;
-import java.util.function.Function;
 import io.concord.core.history.HistoryFormat;
 import io.concord.core.model.Key;
+import io.concord.core.model.Tags;
+import io.concord.core.wire.EntryFormat;
+import io.concord.core.wire.ExpiryFormat;
+import io.concord.core.wire.TagsFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.concord.core.model.Tags;
-import io.concord.core.wire.TagsFormat;
+import java.util.function.Function;
+
 /**
  * The binary format of an edit in the log, from format level 2 on. {@link HistoryFormat} describes scopes and points.
  *
@@ -36,18 +37,17 @@ record EditFormat(ByteWriter out) implements Edit.Handler<ByteWriter> {
 
     static Edit read(int tag, ByteReader in) {
         return switch (tag) {
-                    case UNDO_NEWEST -> new Edit.UndoNewest(EntryFormat.readName(in), in.i64());
-                    case UNDO_COMMIT -> readUndoCommit(in);
-                    case UNDO_TO -> new Edit.UndoTo(HistoryFormat.readScope(in), HistoryFormat.readPoint(in), in.i64());
-                    case IMPORT ->
-                        new Edit.Import(
-                                EntryFormat.readNamespace(in),
-                                readAll(in, EditFormat::readItem),
-                                EntryFormat.readOptional(in, ByteReader::string));
-                    case COPY ->
-                        new Edit.Copy(HistoryFormat.readScope(in), HistoryFormat.readScope(in), in.bool(), in.bool());
-                    default -> throw FormatException.unknownTag("operation", tag);
-                };
+            case UNDO_NEWEST -> new Edit.UndoNewest(EntryFormat.readName(in), in.i64());
+            case UNDO_COMMIT -> readUndoCommit(in);
+            case UNDO_TO -> new Edit.UndoTo(HistoryFormat.readScope(in), HistoryFormat.readPoint(in), in.i64());
+            case IMPORT ->
+                new Edit.Import(
+                        EntryFormat.readNamespace(in),
+                        readAll(in, EditFormat::readItem),
+                        EntryFormat.readOptional(in, ByteReader::string));
+            case COPY -> new Edit.Copy(HistoryFormat.readScope(in), HistoryFormat.readScope(in), in.bool(), in.bool());
+            default -> throw FormatException.unknownTag("operation", tag);
+        };
     }
 
     private static Edit readUndoCommit(ByteReader in) {
@@ -100,7 +100,8 @@ record EditFormat(ByteWriter out) implements Edit.Handler<ByteWriter> {
 
     @Override
     public ByteWriter importEntries(Edit.Import entries) {
-        EntryFormat.writeNamespace(out.u8(IMPORT), entries.namespace()).i32(entries.items().size());
+        EntryFormat.writeNamespace(out.u8(IMPORT), entries.namespace())
+                .i32(entries.items().size());
         for (var item : entries.items()) {
             EntryFormat.writeValue(out.string(item.key().text()), item.value());
             EntryFormat.writeOptional(out, Optional.of(item.tags()).filter(tags -> !tags.isEmpty()), TagsFormat::write);

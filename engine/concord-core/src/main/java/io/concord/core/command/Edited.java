@@ -1,6 +1,7 @@
 package io.concord.core.command;
 
 import io.concord.core.operation.Outcome;
+
 /**
  * The outcome of an {@link Edit}: the numbers of its entries.
  *

@@ -1,6 +1,5 @@
 package io.concord.core.command;
 
-import io.concord.core.history.HistoryFormat;
 import io.concord.core.access.RuleFormat;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.BackupTotals;
@@ -8,6 +7,7 @@ import io.concord.core.backup.RecordFormat;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
+import io.concord.core.history.HistoryFormat;
 import io.concord.core.operation.DataFormat;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;

@@ -1,9 +1,9 @@
 package io.concord.core.command;
 
-import io.concord.core.model.Reason;
 import io.concord.core.model.Author;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Limits;
+import io.concord.core.model.Reason;
 import io.concord.core.model.RequestId;
 import io.concord.core.model.Token;
 import java.util.Optional;
@@ -40,7 +40,14 @@ public record Origin(
     }
 
     /** Creates an origin without a reason. */
-    public Origin(Author author, Optional<Token> token, RequestId requestId, long timeMillis, long firstMillis, LeasePermissions leases, long rulesRevision) {
+    public Origin(
+            Author author,
+            Optional<Token> token,
+            RequestId requestId,
+            long timeMillis,
+            long firstMillis,
+            LeasePermissions leases,
+            long rulesRevision) {
         this(author, token, requestId, timeMillis, firstMillis, leases, rulesRevision, "");
     }
 

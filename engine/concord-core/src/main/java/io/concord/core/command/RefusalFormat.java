@@ -125,7 +125,13 @@ final class RefusalFormat {
                 new AdministrationRefusal.RestoreInvalid(
                         in.i64(), in.i64(), readOf(DEFECTS, "defect of a restore", in), in.i64());
             case EDIT_REFUSED ->
-                new Refusal.EditRefused(in.i64(), readOf(OBSTACLES, "obstacle", in), new Namespace(in.string()), in.string(), in.i64(), in.i64());
+                new Refusal.EditRefused(
+                        in.i64(),
+                        readOf(OBSTACLES, "obstacle", in),
+                        new Namespace(in.string()),
+                        in.string(),
+                        in.i64(),
+                        in.i64());
             default -> throw FormatException.unknownTag("outcome", tag);
         };
     }

@@ -3,6 +3,7 @@ package io.concord.core.history;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import java.util.Optional;
+
 /** An entry in two states of the store. An empty entry means that the key does not exist in that state. */
 public record Difference(EntryName name, Optional<Entry> before, Optional<Entry> after) {
     public ChangeKind kind() {

@@ -2,9 +2,10 @@ package io.concord.core.history;
 
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
-import io.concord.core.wire.EntryFormat;
 import io.concord.core.format.FormatException;
+import io.concord.core.wire.EntryFormat;
 import java.util.List;
+
 /**
  * The binary format of the values of the history. {@link EntryFormat} describes names, authors and entries.
  *
@@ -31,7 +32,9 @@ public final class HistoryFormat {
     }
 
     public static ByteWriter write(ByteWriter out, Scope scope) {
-        return EntryFormat.writeNamespace(out, scope.namespace()).string(scope.text()).bool(scope.isPrefix());
+        return EntryFormat.writeNamespace(out, scope.namespace())
+                .string(scope.text())
+                .bool(scope.isPrefix());
     }
 
     public static Scope readScope(ByteReader in) {

@@ -2,8 +2,9 @@ package io.concord.core.history;
 
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Limits;
-import java.util.List;
 import io.concord.core.model.Namespace;
+import java.util.List;
+
 /**
  * The rule for the history of all keys with a prefix. If several policies match a key, the one with the longest prefix applies.
  *

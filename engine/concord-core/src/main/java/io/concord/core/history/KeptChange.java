@@ -6,6 +6,7 @@ import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Limits;
 import java.util.Optional;
+
 /**
  * A change of one entry in the history. It has only the entry before the change. The entry after it is in the next change of the
  * key, or is the current one.

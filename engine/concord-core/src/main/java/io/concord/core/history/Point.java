@@ -2,6 +2,7 @@ package io.concord.core.history;
 
 import io.concord.core.model.Entry;
 import io.concord.core.model.InvalidValueException;
+
 /**
  * A point in the life of the store. A commit has a revision and a time; a caller names one of them.
  *

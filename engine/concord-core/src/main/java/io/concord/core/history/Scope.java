@@ -6,6 +6,7 @@ import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
+
 /** One key of a namespace, or all keys with a prefix. */
 public record Scope(Namespace namespace, String text, boolean isPrefix) {
     public Scope {

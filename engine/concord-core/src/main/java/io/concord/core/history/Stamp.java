@@ -3,6 +3,7 @@ package io.concord.core.history;
 import io.concord.core.model.Author;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Reason;
+
 /**
  * The data that all changes of one commit share.
  *

@@ -4,6 +4,7 @@ import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import java.util.Optional;
+
 /**
  * A version of an entry, as users see it.
  *

@@ -180,7 +180,9 @@ public sealed interface Refusal extends Outcome {
      *
      * @param pointMillis since the epoch
      */
-    record EditRefused(long revision, Obstacle obstacle, Namespace namespace, String key, long pointRevision, long pointMillis) implements Refusal {
+    record EditRefused(
+            long revision, Obstacle obstacle, Namespace namespace, String key, long pointRevision, long pointMillis)
+            implements Refusal {
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.editRefused(this);

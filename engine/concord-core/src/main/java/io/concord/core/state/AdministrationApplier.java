@@ -1,15 +1,15 @@
 package io.concord.core.state;
 
-import java.util.function.Consumer;
-import io.concord.core.history.Point;
 import io.concord.core.access.StoredRule;
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
+import io.concord.core.history.Point;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Precondition;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Applies administration to a draft. After a refusal the draft must be discarded. */
@@ -113,7 +113,8 @@ final class AdministrationApplier implements Administration.Handler<Outcome> {
         var policies = draft.history().policies();
         boolean existed = policies.has(put.policy().scope());
         if (!existed && policies.ascending().size() >= Limits.HISTORY_POLICIES_MAX) {
-            return new Refusal.QuotaExceeded(draft.revisionBefore(), Refusal.Quota.HISTORY_POLICIES, Limits.HISTORY_POLICIES_MAX);
+            return new Refusal.QuotaExceeded(
+                    draft.revisionBefore(), Refusal.Quota.HISTORY_POLICIES, Limits.HISTORY_POLICIES_MAX);
         }
         return changeHistory(existed, retention -> retention.put(put.policy(), now()));
     }
@@ -134,7 +135,8 @@ final class AdministrationApplier implements Administration.Handler<Outcome> {
 
     private Outcome changeHistory(boolean existed, Consumer<Retention> change) {
         draft.changeHistory(change);
-        long dropped = draft.before().past().size() - draft.history().newestFirst().size();
+        long dropped =
+                draft.before().past().size() - draft.history().newestFirst().size();
         return new AdministrationOutcome.HistoryChanged(draft.revision(), existed, dropped);
     }
 

@@ -14,7 +14,8 @@ import java.io.OutputStream;
 final class Backup {
     private Backup() {}
 
-    static BackupTotals write(KeyspaceView view, History history, BackupHeader header, OutputStream out) throws IOException {
+    static BackupTotals write(KeyspaceView view, History history, BackupHeader header, OutputStream out)
+            throws IOException {
         var backup = history.isStarted() ? BackupWriter.beginWithHistory(out, header) : BackupWriter.begin(out, header);
         for (var lease : view.allLeases()) {
             backup.write(new BackupRecord.Lease(lease.id(), lease.ttlMillis(), lease.deadlineMillis(), lease.owner()));

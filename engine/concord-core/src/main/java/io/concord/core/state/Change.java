@@ -1,12 +1,12 @@
 package io.concord.core.state;
 
-import java.util.Collections;
-import io.concord.core.model.EntryName;
 import io.concord.core.history.Scope;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 
@@ -41,7 +41,9 @@ sealed interface Change {
 
         @Override
         public Iterator<ChangeEvent> events(Scope scope) {
-            return scope.contains(new EntryName(event.namespace(), event.key())) ? events() : Collections.emptyIterator();
+            return scope.contains(new EntryName(event.namespace(), event.key()))
+                    ? events()
+                    : Collections.emptyIterator();
         }
 
         @Override

@@ -80,7 +80,8 @@ final class CommandApplier implements Command.Handler<Transition> {
 
     @Override
     public Transition tick(Command.Tick tick) {
-        var draft = new Draft(before, new Draft.Moment(timeMillis, Author.CONCORD, clockMillis, LeasePermissions.OWN, ""));
+        var draft =
+                new Draft(before, new Draft.Moment(timeMillis, Author.CONCORD, clockMillis, LeasePermissions.OWN, ""));
         long reached = new Expiration(draft).passTo(timeMillis);
         draft.changeHistory(retention -> {
             tick.historyBytesMax().ifPresent(retention::limit);

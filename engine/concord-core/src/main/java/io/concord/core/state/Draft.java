@@ -1,6 +1,5 @@
 package io.concord.core.state;
 
-import java.util.function.Consumer;
 import io.concord.core.access.Rules;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.model.Author;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +51,8 @@ final class Draft {
      * @param leasePermissions what the author may do with leases
      * @param reason given by the author; empty for none
      */
-    record Moment(long timeMillis, Author author, long writtenMillis, LeasePermissions leasePermissions, String reason) {
+    record Moment(
+            long timeMillis, Author author, long writtenMillis, LeasePermissions leasePermissions, String reason) {
         /**
          * Returns the deadline of a lifetime that begins now. The times in the log are whole milliseconds, so the difference of
          * two of them may exceed the real time between them by almost 1 ms. The deadline is therefore 1 ms later, and nothing

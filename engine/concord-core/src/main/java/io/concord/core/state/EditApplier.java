@@ -1,30 +1,31 @@
 package io.concord.core.state;
 
-import java.util.ArrayList;
-import io.concord.core.history.ChangeKind;
-import java.util.Comparator;
-import io.concord.core.history.Difference;
 import io.concord.core.command.Edit;
 import io.concord.core.command.Edited;
+import io.concord.core.format.Utf8;
+import io.concord.core.history.ChangeKind;
+import io.concord.core.history.Difference;
+import io.concord.core.history.KeptChange;
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
-import io.concord.core.history.KeptChange;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Limits;
-import java.util.List;
 import io.concord.core.model.Namespace;
-import java.util.Optional;
-import io.concord.core.operation.Outcome;
-import io.concord.core.history.Point;
-import io.concord.core.operation.Refusal;
-import io.concord.core.history.Scope;
 import io.concord.core.model.Tags;
-import java.util.TreeMap;
-import io.concord.core.format.Utf8;
 import io.concord.core.model.Value;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Refusal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
 /** Applies one edit to a draft: plans what each entry becomes, and then writes the plan. After a refusal the draft must be discarded. */
 final class EditApplier implements Edit.Handler<Outcome> {
     private final Draft draft;
@@ -57,7 +58,8 @@ final class EditApplier implements Edit.Handler<Outcome> {
         if (outcome instanceof Edited done) {
             applier.differences.sort(Comparator.comparing(Difference::name));
             return new Preview(
-                    new Edited(draft.revisionBefore(), done.created(), done.updated(), done.deleted(), done.unchanged()),
+                    new Edited(
+                            draft.revisionBefore(), done.created(), done.updated(), done.deleted(), done.unchanged()),
                     List.copyOf(applier.differences));
         }
         return new Preview(outcome, List.of());
@@ -129,7 +131,8 @@ final class EditApplier implements Edit.Handler<Outcome> {
                         entry.value(),
                         entry.tags(),
                         entry.lifetime().hasDeadline()
-                                ? Lifetime.until(draft.moment().deadlineAfter(Math.min(change.leftMillis(), Limits.TTL_MILLIS_MAX)))
+                                ? Lifetime.until(draft.moment()
+                                        .deadlineAfter(Math.min(change.leftMillis(), Limits.TTL_MILLIS_MAX)))
                                 : entry.lifetime()));
     }
 
@@ -140,7 +143,8 @@ final class EditApplier implements Edit.Handler<Outcome> {
             return missing(namespace);
         }
         if (entries.prune().isPresent()) {
-            var present = before.range(namespace, KeyRange.prefix(entries.prune().get()));
+            var present =
+                    before.range(namespace, KeyRange.prefix(entries.prune().get()));
             if (present.count() > entries.items().size() + Limits.EDIT_CHANGES_MAX) {
                 return tooMany();
             }
@@ -148,7 +152,8 @@ final class EditApplier implements Edit.Handler<Outcome> {
         }
         for (var item : entries.items()) {
             var name = new EntryName(namespace, item.key());
-            var lifetime = lifetimes.of(item.expiry(), namespace, before.get(name).orElse(null));
+            var lifetime =
+                    lifetimes.of(item.expiry(), namespace, before.get(name).orElse(null));
             plan.put(name, Optional.of(new Content(item.value(), item.tags(), lifetime)));
         }
         return write();
@@ -169,14 +174,24 @@ final class EditApplier implements Edit.Handler<Outcome> {
             originals.forEach(entry -> plan.put(new EntryName(copy.from().namespace(), entry.key()), Optional.empty()));
         }
         for (var entry : originals) {
-            var key = copy.to().text() + entry.key().text().substring(copy.from().text().length());
+            var key = copy.to().text()
+                    + entry.key().text().substring(copy.from().text().length());
             if (key.isEmpty() || Utf8.lengthBytes(key) > Limits.KEY_BYTES_MAX) {
                 var original = new Scope(copy.from().namespace(), entry.key().text(), false);
                 return past.refusal(Refusal.Obstacle.INVALID_KEY, original, Point.of(entry));
             }
-            var target = new Difference(new EntryName(copy.to().namespace(), new Key(key)), Optional.of(entry), before.get(copy.to().namespace(), new Key(key)));
-            if (!copy.overwrite() && !plan.containsKey(target.name()) && target.after().isPresent() && target.changesContent()) {
-                return past.refusal(Refusal.Obstacle.EXISTS, Scope.of(target.name()), Point.of(target.after().get()));
+            var target = new Difference(
+                    new EntryName(copy.to().namespace(), new Key(key)),
+                    Optional.of(entry),
+                    before.get(copy.to().namespace(), new Key(key)));
+            if (!copy.overwrite()
+                    && !plan.containsKey(target.name())
+                    && target.after().isPresent()
+                    && target.changesContent()) {
+                return past.refusal(
+                        Refusal.Obstacle.EXISTS,
+                        Scope.of(target.name()),
+                        Point.of(target.after().get()));
             }
             plan.put(target.name(), Optional.of(Content.of(entry)));
         }
@@ -186,11 +201,16 @@ final class EditApplier implements Edit.Handler<Outcome> {
     /** Writes the plan. Deletions come first, so that they make room in a full namespace. */
     private Outcome write() {
         int planned = (int) plan.values().stream().filter(Optional::isPresent).count();
-        plan.entrySet().removeIf(one -> one.getValue().equals(before.get(one.getKey()).map(Content::of)));
+        plan.entrySet()
+                .removeIf(one -> one.getValue().equals(before.get(one.getKey()).map(Content::of)));
         if (plan.size() > Limits.EDIT_CHANGES_MAX) {
             return tooMany();
         }
-        if (plan.values().stream().flatMap(Optional::stream).mapToLong(content -> content.value().size()).sum() > Limits.EDIT_BYTES_MAX) {
+        if (plan.values().stream()
+                        .flatMap(Optional::stream)
+                        .mapToLong(content -> content.value().size())
+                        .sum()
+                > Limits.EDIT_BYTES_MAX) {
             return new Refusal.QuotaExceeded(before.revision(), Refusal.Quota.EDIT_BYTES, Limits.EDIT_BYTES_MAX);
         }
         plan.forEach((name, content) -> {
@@ -229,7 +249,10 @@ final class EditApplier implements Edit.Handler<Outcome> {
     }
 
     private Refusal changed(KeptChange change) {
-        return past.refusal(Refusal.Obstacle.CHANGED, Scope.of(change.name()), change.stamp().point());
+        return past.refusal(
+                Refusal.Obstacle.CHANGED,
+                Scope.of(change.name()),
+                change.stamp().point());
     }
 
     private Refusal missing(Namespace namespace) {

@@ -1,14 +1,15 @@
 package io.concord.core.state;
 
-import java.util.Collections;
-import java.util.Comparator;
-import io.concord.core.model.EntryName;
 import io.concord.core.history.HistoryPolicy;
-import java.util.Iterator;
 import io.concord.core.history.KeptChange;
-import java.util.List;
 import io.concord.core.history.Point;
 import io.concord.core.history.Scope;
+import io.concord.core.model.EntryName;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+
 /**
  * The kept changes of all entries that have a policy. For each key, they are its newest changes without a gap. Immutable: {@link
  * Retention} changes the history, and {@link Past} answers questions about it.

@@ -4,6 +4,7 @@ import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.history.HistoryFormat;
 import java.io.IOException;
+
 /** The frames of a history in a snapshot, see {@link SnapshotFormat}. */
 final class HistoryFrames {
     /** The first version of snapshots that has the history. */
@@ -45,7 +46,8 @@ final class HistoryFrames {
         var retention = new Retention(empty);
         for (int i = 0; i < policies; i++) {
             var frame = source.read();
-            SnapshotReader.require(retention.restore(HistoryFormat.readStoredPolicy(frame)), "an invalid history policy");
+            SnapshotReader.require(
+                    retention.restore(HistoryFormat.readStoredPolicy(frame)), "an invalid history policy");
             frame.expectEnd();
         }
         for (int i = 0; i < changes; i++) {

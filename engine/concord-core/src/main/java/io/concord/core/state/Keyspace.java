@@ -1,8 +1,8 @@
 package io.concord.core.state;
 
-import io.concord.core.format.FormatLevel;
 import io.concord.core.command.Command;
 import io.concord.core.format.FormatException;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.format.FormatVersions;
 import java.io.IOException;
 import java.io.InputStream;

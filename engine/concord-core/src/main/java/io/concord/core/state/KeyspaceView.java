@@ -1,14 +1,14 @@
 package io.concord.core.state;
 
-import io.concord.core.command.Edit;
-import io.concord.core.history.HistoryPolicy;
-import io.concord.core.history.Point;
 import io.concord.core.access.Rules;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupTotals;
+import io.concord.core.command.Edit;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatVersions;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.Point;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;

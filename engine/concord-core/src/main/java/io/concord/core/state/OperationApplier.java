@@ -1,7 +1,7 @@
 package io.concord.core.state;
 
-import io.concord.core.command.Edit;
 import io.concord.core.command.Administration;
+import io.concord.core.command.Edit;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.model.Limits;
 import io.concord.core.model.NamespaceSettings;

@@ -1,23 +1,24 @@
 package io.concord.core.state;
 
+import io.concord.core.history.Difference;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.KeptChange;
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
+import io.concord.core.history.StoredPolicy;
+import io.concord.core.history.Version;
+import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
+import io.concord.core.operation.Refusal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import io.concord.core.history.Difference;
-import io.concord.core.model.Entry;
-import io.concord.core.model.EntryName;
-import io.concord.core.history.HistoryPolicy;
-import io.concord.core.history.KeptChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.concord.core.history.Point;
-import io.concord.core.operation.Refusal;
-import io.concord.core.history.Scope;
-import io.concord.core.history.StoredPolicy;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import io.concord.core.history.Version;
+
 /** Answers questions about earlier states of a view, from its history. */
 public final class Past {
     private final KeyspaceView view;
@@ -40,7 +41,8 @@ public final class Past {
 
     /** Returns the policy of a key, or that of a prefix itself. */
     public Optional<HistoryPolicy> policyOf(Scope scope) {
-        return Optional.ofNullable(history.policies().over(scope.namespace(), scope.text())).map(StoredPolicy::policy);
+        return Optional.ofNullable(history.policies().over(scope.namespace(), scope.text()))
+                .map(StoredPolicy::policy);
     }
 
     /** Returns the number of kept changes. */
@@ -77,7 +79,9 @@ public final class Past {
 
     /** Returns the kept changes of one commit, by name. */
     public List<KeptChange> changesOf(long revision) {
-        return changesUpTo(revision).takeWhile(change -> change.revision() == revision).toList();
+        return changesUpTo(revision)
+                .takeWhile(change -> change.revision() == revision)
+                .toList();
     }
 
     public Optional<KeptChange> change(EntryName name, long revision) {
@@ -92,7 +96,9 @@ public final class Past {
     /** Returns the version that a change has written. */
     public Version version(KeptChange change) {
         var later = history.of(change.name()).dropWhile(revision -> revision <= change.revision());
-        return Version.of(change, later.isEmpty() ? view.get(change.name()) : later.first().before());
+        return Version.of(
+                change,
+                later.isEmpty() ? view.get(change.name()) : later.first().before());
     }
 
     /** Returns the refusal of a question about a point that the history of a scope does not reach; empty if it does. */
@@ -181,7 +187,8 @@ public final class Past {
 
     /** Returns the refusal of a question about a change of a key that is not kept, or whose earlier version is not. */
     public Refusal notKept(EntryName name) {
-        return gap(name, Point.BEGINNING).orElseGet(() -> refusal(Refusal.Obstacle.NO_CHANGE, Scope.of(name), Point.BEGINNING));
+        return gap(name, Point.BEGINNING)
+                .orElseGet(() -> refusal(Refusal.Obstacle.NO_CHANGE, Scope.of(name), Point.BEGINNING));
     }
 
     private Refusal noHistory(Scope scope) {

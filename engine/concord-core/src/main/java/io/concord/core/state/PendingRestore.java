@@ -1,9 +1,9 @@
 package io.concord.core.state;
 
-import io.concord.core.history.Point;
-import io.concord.core.history.StoredPolicy;
 import io.concord.core.access.Rules;
 import io.concord.core.backup.BackupTally;
+import io.concord.core.history.Point;
+import io.concord.core.history.StoredPolicy;
 
 /**
  * A restore in progress: the part of a backup that has arrived so far. It is kept beside the contents of the store, and clients
@@ -62,7 +62,18 @@ record PendingRestore(
 
     PendingRestore with(History other) {
         return new PendingRestore(
-                id, head, deadlineMillis, sequence, tally, writtenMillis, contents, leases, leaseIds, revocations, rules, other);
+                id,
+                head,
+                deadlineMillis,
+                sequence,
+                tally,
+                writtenMillis,
+                contents,
+                leases,
+                leaseIds,
+                revocations,
+                rules,
+                other);
     }
 
     /** Returns the history after the restore. A backup without one leaves the store its policies, which begin anew. */
@@ -70,9 +81,13 @@ record PendingRestore(
         if (!history.isStarted() && !present.isStarted()) {
             return present;
         }
-        var policies = present.policies().ascending().stream().map(StoredPolicy::policy).toList();
+        var policies = present.policies().ascending().stream()
+                .map(StoredPolicy::policy)
+                .toList();
         var retention = new Retention(
-                history.isStarted() ? history : History.of(policies, new Point(head.revision(), writtenMillis), present.bytesMax()));
+                history.isStarted()
+                        ? history
+                        : History.of(policies, new Point(head.revision(), writtenMillis), present.bytesMax()));
         retention.limit(present.bytesMax());
         return retention.finish();
     }

@@ -1,14 +1,15 @@
 package io.concord.core.state;
 
-import java.util.ArrayList;
-import io.concord.core.model.CodePointOrder;
-import java.util.Comparator;
-import io.concord.core.model.EntryName;
-import java.util.List;
-import io.concord.core.model.Namespace;
-import org.jspecify.annotations.Nullable;
 import io.concord.core.history.Scope;
 import io.concord.core.history.StoredPolicy;
+import io.concord.core.model.CodePointOrder;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Namespace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** The history policies of the store, by ascending namespace and prefix. Immutable. */
 record Policies(List<StoredPolicy> ascending) {
     static final Policies NONE = new Policies(List.of());
@@ -62,7 +63,8 @@ record Policies(List<StoredPolicy> ascending) {
     }
 
     Policies without(Scope prefix) {
-        return new Policies(
-                ascending.stream().filter(stored -> !stored.scope().equals(prefix)).toList());
+        return new Policies(ascending.stream()
+                .filter(stored -> !stored.scope().equals(prefix))
+                .toList());
     }
 }

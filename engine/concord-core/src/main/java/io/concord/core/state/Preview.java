@@ -1,8 +1,9 @@
 package io.concord.core.state;
 
 import io.concord.core.history.Difference;
-import java.util.List;
 import io.concord.core.operation.Outcome;
+import java.util.List;
+
 /**
  * The result that an edit would have.
  *

@@ -1,8 +1,8 @@
 package io.concord.core.state;
 
-import io.concord.core.model.EntryName;
 import io.concord.core.history.Scope;
 import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +39,8 @@ public final class RecentCommits {
      */
     public Iterable<Commit> from(long revision) {
         if (revision < oldestRevision()) {
-            throw new IllegalArgumentException(
-                    "the recent commits begin at revision " + oldestRevision() + "; " + revision + " is no longer available");
+            throw new IllegalArgumentException("the recent commits begin at revision " + oldestRevision() + "; "
+                    + revision + " is no longer available");
         }
         return () -> commits.from(revision);
     }
@@ -103,7 +103,9 @@ public final class RecentCommits {
     RecentCommits without(EntryName name) {
         var scope = Scope.of(name);
         long newest = commits.next() - 1;
-        while (newest >= oldestRevision() && at(newest).changes().stream().noneMatch(change -> change.events(scope).hasNext())) {
+        while (newest >= oldestRevision()
+                && at(newest).changes().stream()
+                        .noneMatch(change -> change.events(scope).hasNext())) {
             newest--;
         }
         var rest = startingAt(bounds, newest + 1);

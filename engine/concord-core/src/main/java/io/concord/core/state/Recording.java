@@ -1,18 +1,19 @@
 package io.concord.core.state;
 
-import java.util.ArrayList;
-import io.concord.core.model.ChangeEvent;
 import io.concord.core.history.ChangeKind;
-import io.concord.core.model.Entry;
-import io.concord.core.model.EntryName;
 import io.concord.core.history.KeptChange;
-import io.concord.core.model.Lifetime;
-import io.concord.core.model.Limits;
-import java.util.Optional;
 import io.concord.core.history.Point;
 import io.concord.core.history.Stamp;
 import io.concord.core.history.StoredPolicy;
+import io.concord.core.model.ChangeEvent;
+import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Lifetime;
+import io.concord.core.model.Limits;
+import java.util.ArrayList;
+import java.util.Optional;
 import java.util.TreeMap;
+
 /** Adds the changes of one commit to the history. A key that the commit has changed twice gets one change. */
 final class Recording {
     private final History before;
@@ -43,7 +44,9 @@ final class Recording {
 
     private static boolean mayBeKept(Change change, Policies policies) {
         return !(change instanceof Change.Single single)
-                || policies.keeping(single.event().namespace(), single.event().key().text()) != null;
+                || policies.keeping(
+                                single.event().namespace(), single.event().key().text())
+                        != null;
     }
 
     private History with(Commit commit, Draft.Moment moment, Contents after) {

@@ -1,13 +1,12 @@
 package io.concord.core.state;
 
-import io.concord.core.history.KeptChange;
-import java.util.Optional;
-import io.concord.core.history.Stamp;
 import io.concord.core.access.Rules;
 import io.concord.core.access.StoredRule;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.BackupTally;
 import io.concord.core.format.FormatException;
+import io.concord.core.history.KeptChange;
+import io.concord.core.history.Stamp;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Limits;
@@ -16,6 +15,7 @@ import io.concord.core.operation.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,9 +137,10 @@ final class RestoreStaging implements BackupRecord.Handler<Boolean> {
         var stamp = change.stamp();
         var head = before.head();
         long timeMillis = head.beginMillis() - Math.max(0, head.backupTimeMillis() - stamp.timeMillis());
-        var entry = change.before().flatMap(old -> old.lifetime().hasLease()
-                ? Optional.ofNullable(here(old.lifetime())).map(old::with)
-                : Optional.of(old));
+        var entry = change.before()
+                .flatMap(old -> old.lifetime().hasLease()
+                        ? Optional.ofNullable(here(old.lifetime())).map(old::with)
+                        : Optional.of(old));
         return history != null
                 && change.revision() <= head.backupRevision()
                 && history.add(new KeptChange(

@@ -1,14 +1,15 @@
 package io.concord.core.state;
 
-import java.util.ArrayList;
-import io.concord.core.model.EntryName;
 import io.concord.core.history.HistoryPolicy;
 import io.concord.core.history.KeptChange;
-import io.concord.core.model.Limits;
-import java.util.Objects;
 import io.concord.core.history.Point;
 import io.concord.core.history.Scope;
 import io.concord.core.history.StoredPolicy;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Limits;
+import java.util.ArrayList;
+import java.util.Objects;
+
 /**
  * A {@link History} that one command is changing. It keeps the history within its policies and its share of memory. Only the
  * oldest change of a key is ever dropped. When the last one goes, the horizon of its policy moves up to it. Used by one thread.
@@ -78,7 +79,11 @@ final class Retention {
 
     /** Drops the changes that have reached the age of their policy at this time of the cluster. */
     void expire(long timeMillis) {
-        for (int i = 0; i < EXPIRE_AT_ONCE_MAX && !byDeadline.isEmpty() && byDeadline.key(0).number() <= timeMillis; i++) {
+        for (int i = 0;
+                i < EXPIRE_AT_ONCE_MAX
+                        && !byDeadline.isEmpty()
+                        && byDeadline.key(0).number() <= timeMillis;
+                i++) {
             dropOldest(byDeadline.first());
         }
     }
@@ -117,7 +122,12 @@ final class Retention {
         var rest = policies.without(prefix);
         var outer = rest.over(prefix.namespace(), prefix.text());
         var horizon = deleted == null ? now : deleted.horizon();
-        change(prefix, outer == null ? rest : rest.with(new StoredPolicy(outer.policy(), outer.horizon().orLater(horizon))));
+        change(
+                prefix,
+                outer == null
+                        ? rest
+                        : rest.with(
+                                new StoredPolicy(outer.policy(), outer.horizon().orLater(horizon))));
     }
 
     /** Takes the changes below a prefix out, and adds them again under other policies. */
@@ -135,7 +145,8 @@ final class Retention {
         remove(changes.first(), stored.policy());
         var point = changes.first().stamp().point();
         if (changes.size() == 1 && !point.isBy(stored.horizon())) {
-            policies = policies.with(new StoredPolicy(stored.policy(), stored.horizon().orLater(point)));
+            policies = policies.with(
+                    new StoredPolicy(stored.policy(), stored.horizon().orLater(point)));
         }
     }
 

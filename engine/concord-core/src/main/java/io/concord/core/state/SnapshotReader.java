@@ -66,7 +66,8 @@ final class SnapshotReader {
             history = HistoryFrames.read(this::readFrame, header.revision());
             var restore = restores.underWay();
             if (restore != null) {
-                restores = restores.with(restore.with(HistoryFrames.read(this::readFrame, restore.head().revision())));
+                restores = restores.with(restore.with(
+                        HistoryFrames.read(this::readFrame, restore.head().revision())));
             }
         }
         readTrailer();

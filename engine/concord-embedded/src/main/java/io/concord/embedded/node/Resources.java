@@ -1,12 +1,5 @@
 package io.concord.embedded.node;
 
-import io.concord.server.http.history.CopyResource;
-import io.concord.server.http.history.DiffResource;
-import io.concord.server.http.history.HistoryResource;
-import io.concord.server.http.history.ImportResource;
-import io.concord.server.http.history.MoveResource;
-import io.concord.server.http.history.PolicyResource;
-import io.concord.server.http.history.UndoResource;
 import io.concord.server.http.access.AuthzResource;
 import io.concord.server.http.access.RevocationResource;
 import io.concord.server.http.access.RuleResource;
@@ -24,6 +17,13 @@ import io.concord.server.http.entries.NamespaceResource;
 import io.concord.server.http.entries.RequestResource;
 import io.concord.server.http.entries.TagResource;
 import io.concord.server.http.entries.TransactionResource;
+import io.concord.server.http.history.CopyResource;
+import io.concord.server.http.history.DiffResource;
+import io.concord.server.http.history.HistoryResource;
+import io.concord.server.http.history.ImportResource;
+import io.concord.server.http.history.MoveResource;
+import io.concord.server.http.history.PolicyResource;
+import io.concord.server.http.history.UndoResource;
 import io.concord.server.http.locks.ElectionResource;
 import io.concord.server.http.locks.LockResource;
 import io.concord.server.http.locks.SemaphoreResource;
