@@ -63,7 +63,7 @@ final class KeyspaceConsole {
                 (int) head.number("requests", Bounds.STANDARD.requestsMax()),
                 head.number("request-bytes", Bounds.STANDARD.requestBytesMax()),
                 (int) head.number("commits", Bounds.STANDARD.commitsMax()),
-                head.number("history-bytes", Bounds.STANDARD.commitBytesMax()),
+                head.number("commit-bytes", Bounds.STANDARD.commitBytesMax()),
                 (int) head.number("removals", Bounds.STANDARD.removalsMax()));
         keyspace = new Keyspace(bounds);
         return "empty";

@@ -31,7 +31,7 @@ record Likeness(NaiveStore naive, KeyspaceView view) {
         assertThat(view.rules()).containsExactlyElementsOf(naive.state().rules.values());
         assertThat(view.tokens()).containsExactlyElementsOf(naive.state().tokens.values());
         assertThat(view.signingKeys()).isEqualTo(naive.state().keys);
-        checkHistory();
+        checkRecentCommits();
     }
 
     private void checkEntries() {
@@ -70,7 +70,7 @@ record Likeness(NaiveStore naive, KeyspaceView view) {
         }
     }
 
-    private void checkHistory() {
+    private void checkRecentCommits() {
         var commits = new ArrayList<NaiveStore.Past>();
         for (var commit : view.recentCommits().from(view.recentCommits().oldestRevision())) {
             var events = new ArrayList<ChangeEvent>();
@@ -84,12 +84,12 @@ record Likeness(NaiveStore naive, KeyspaceView view) {
                         .map(past -> new NaiveStore.Past(
                                 past.revision(), past.author(), past.writtenMillis(), past.events(), Map.of()))
                         .toList());
-        assertThat(view.recentCommits().bytes()).isEqualTo(naive.historyBytes());
+        assertThat(view.recentCommits().bytes()).isEqualTo(naive.commitBytes());
         assertThat(view.recentCommits().oldestRevision()).isEqualTo(view.revision() - commits.size() + 1);
     }
 
     /**
-     * Compares a range now and after a revision. The latter without lifetimes, because the history does not record their changes.
+     * Compares a range now and after a revision. The latter without lifetimes, because commits do not record their changes.
      */
     void checkRange(Namespace namespace, KeyRange keys, long revision) {
         var expected = expected(naive.state().entries, namespace, keys);

@@ -4,6 +4,7 @@ import io.concord.core.access.StoredRule;
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.command.AdministrationRefusal;
+import io.concord.core.command.Edit;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
 import io.concord.core.model.Author;
@@ -47,7 +48,11 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
         this.permissions = origin.leases();
     }
 
-    Outcome apply(Operation operation) {
+    /** @param real the outcome of the real store, see {@link NaiveEdits} */
+    Outcome apply(Operation operation, Outcome real) {
+        if (operation instanceof Edit edit) {
+            return edit.accept(new NaiveEdits(state, this, timeMillis, real));
+        }
         return operation instanceof DataOperation data ? data.accept(this) : ((Administration) operation).accept(this);
     }
 
@@ -454,6 +459,40 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
         return new AdministrationOutcome.RestoreAborted(state.revision, existed);
     }
 
+    @Override
+    public Outcome putHistoryPolicy(Administration.PutHistoryPolicy put) {
+        boolean existed = state.history.policies.containsKey(put.policy().scope());
+        return changeHistory(existed, () -> state.history.put(put.policy(), state.revision));
+    }
+
+    @Override
+    public Outcome deleteHistoryPolicy(Administration.DeleteHistoryPolicy delete) {
+        boolean existed = state.history.policies.containsKey(delete.prefix());
+        return changeHistory(existed, () -> state.history.delete(delete.prefix(), state.revision));
+    }
+
+    @Override
+    public Outcome purgeHistory(Administration.PurgeHistory purge) {
+        state.purged = purge.at();
+        return changeHistory(countVersions(List.of(purge.at())) > 0, () -> state.history.keep(purge.at(), 1));
+    }
+
+    private Outcome changeHistory(boolean existed, Runnable change) {
+        var names = state.history.kept.stream()
+                .map(one -> one.step().name())
+                .distinct()
+                .toList();
+        long versions = countVersions(names);
+        change.run();
+        return new AdministrationOutcome.HistoryChanged(state.revision, existed, versions - countVersions(names));
+    }
+
+    private long countVersions(List<EntryName> names) {
+        return names.stream()
+                .mapToLong(name -> state.history.countVersions(name, state.entries.containsKey(name)))
+                .sum();
+    }
+
     private boolean isEmpty() {
         return state.entries.isEmpty() && state.namespaces.size() == 1;
     }
@@ -467,6 +506,10 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
     }
 
     private Entry written(EntryName at, Value value, Tags tags, Expiry expiry) {
+        return written(at, value, tags, lifetime(expiry, at, state.entries.get(at)));
+    }
+
+    Entry written(EntryName at, Value value, Tags tags, Lifetime lifetime) {
         var current = state.entries.get(at);
         long revision = state.revision + 1;
         var entry = new Entry(
@@ -477,13 +520,13 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
                 current == null ? 1 : current.version() + 1,
                 author,
                 writtenMillis,
-                lifetime(expiry, at, current),
+                lifetime,
                 tags);
         state.write(at, entry);
         return entry;
     }
 
-    private Lifetime lifetime(Expiry expiry, EntryName at, @Nullable Entry current) {
+    Lifetime lifetime(Expiry expiry, EntryName at, @Nullable Entry current) {
         if (expiry instanceof Expiry.After after) {
             return Lifetime.until(timeMillis + after.ttlMillis() + 1);
         }
@@ -500,7 +543,7 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
         return ttlMillis == 0 ? Lifetime.FOREVER : Lifetime.until(timeMillis + ttlMillis + 1);
     }
 
-    private @Nullable Refusal missingLease(Expiry expiry) {
+    @Nullable Refusal missingLease(Expiry expiry) {
         var named = expiry instanceof Expiry.Kept kept ? kept.otherwise() : expiry;
         if (!(named instanceof Expiry.WithLease with)) {
             return null;
@@ -513,7 +556,7 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
         return !permissions.ofOthers() && !lease.owner().equals(author);
     }
 
-    private @Nullable Refusal quota(EntryName at, Value value, Tags tags) {
+    @Nullable Refusal quota(EntryName at, Value value, Tags tags) {
         var settings = state.settings(at.namespace());
         var current = state.entries.get(at);
         long count = state.count(at.namespace()) + (current == null ? 1 : 0);

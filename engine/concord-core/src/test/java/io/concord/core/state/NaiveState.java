@@ -40,6 +40,11 @@ final class NaiveState {
 
     @Nullable NaiveRestore restore;
 
+    NaiveHistory history = new NaiveHistory();
+
+    /** The entry that the current command has purged. */
+    @Nullable EntryName purged;
+
     boolean restored;
     long restoredWrittenMillis;
 
@@ -59,6 +64,7 @@ final class NaiveState {
         copy.revision = revision;
         copy.lastRestoreId = lastRestoreId;
         copy.restore = restore;
+        copy.history = history.copy();
         return copy;
     }
 

@@ -35,9 +35,9 @@ final class NaiveStore {
 
     private final Bounds bounds;
     private final Map<List<Object>, Known> requests = new LinkedHashMap<>();
-    private final Deque<Past> history = new ArrayDeque<>();
+    private final Deque<Past> recentCommits = new ArrayDeque<>();
     private NaiveState state = new NaiveState();
-    private Map<EntryName, Entry> beforeHistory = new HashMap<>();
+    private Map<EntryName, Entry> beforeCommits = new HashMap<>();
     private long clockMillis;
     private long timeMillis;
     private long forgottenUpToMillis = -1;
@@ -46,30 +46,39 @@ final class NaiveStore {
         this.bounds = bounds;
     }
 
-    Reply apply(long entryMillis, Command command) {
+    void reach(int formatLevel) {
+        if (formatLevel >= 2 && !state.history.isStarted) {
+            state.history.start(state.revision);
+        }
+    }
+
+    /** @param real the reply of the real store, see {@link NaiveEdits} */
+    Reply apply(long entryMillis, Command command, Reply real) {
         clockMillis = Math.max(clockMillis, command.timeMillis());
         long now = Math.max(timeMillis, entryMillis);
         if (command instanceof Command.Write write) {
-            return decide(now, write);
+            return decide(now, write, real);
         }
         if (command instanceof Command.Batch batch) {
-            var replies =
-                    batch.writes().stream().map(write -> decide(now, write)).toList();
+            var reals = ((Batched) real.outcome()).replies().iterator();
+            var replies = new ArrayList<Reply>();
+            batch.writes().forEach(write -> replies.add(decide(now, write, reals.next())));
             return new Reply(new Batched(state.revision, replies), false);
         }
-        return tick(now);
+        return tick(now, (Command.Tick) command);
     }
 
-    private Reply tick(long now) {
+    private Reply tick(long now, Command.Tick tick) {
         timeMillis = expire(state, now, bounds.removalsMax());
-        commit(Author.CONCORD, clockMillis);
+        state.history.tick(timeMillis, tick.historyBytesMax());
+        commit(Author.CONCORD, clockMillis, now, "");
         while (!requests.isEmpty() && oldest().decidedMillis() < timeMillis - REMEMBER_MILLIS) {
             forgetOldest();
         }
         return new Reply(new Ticked(state.revision, timeMillis < now), false);
     }
 
-    private Reply decide(long now, Command.Write write) {
+    private Reply decide(long now, Command.Write write, Reply real) {
         if (write.origin().rulesRevision() != state.rulesRevision) {
             return new Reply(new Refusal.RulesChanged(state.revision, state.rulesRevision), false);
         }
@@ -91,11 +100,12 @@ final class NaiveStore {
         }
         var origin = write.origin();
         var changed = state.copy();
-        var outcome = new NaiveRules(changed, now, origin).apply(write.operation());
+        var outcome = new NaiveRules(changed, now, origin).apply(write.operation(), real.outcome());
         if (!(outcome instanceof Refusal)) {
             state = changed;
             startAnewIfRestored();
-            commit(origin.author(), origin.timeMillis());
+            forgetCommitsIfPurged();
+            commit(origin.author(), origin.timeMillis(), now, origin.reason());
         }
         remember(id, new Known(write, outcome, now));
         return new Reply(outcome, false);
@@ -104,9 +114,18 @@ final class NaiveStore {
     private void startAnewIfRestored() {
         if (state.restored) {
             state.restored = false;
-            history.clear();
-            beforeHistory = Map.copyOf(state.entries);
+            state.history.restore(state);
+            recentCommits.clear();
+            beforeCommits = Map.copyOf(state.entries);
             clockMillis = Math.max(clockMillis, state.restoredWrittenMillis);
+        }
+    }
+
+    private void forgetCommitsIfPurged() {
+        while (recentCommits.stream()
+                .flatMap(past -> past.events().stream())
+                .anyMatch(event -> new EntryName(event.namespace(), event.key()).equals(state.purged))) {
+            beforeCommits = recentCommits.remove().after();
         }
     }
 
@@ -137,16 +156,17 @@ final class NaiveStore {
                 Math.max(forgottenUpToMillis, oldest.getValue().write().origin().firstMillis());
     }
 
-    private void commit(Author author, long writtenMillis) {
+    private void commit(Author author, long writtenMillis, long now, String reason) {
         if (state.events.isEmpty()) {
             return;
         }
         state.revision++;
-        history.add(
+        recentCommits.add(
                 new Past(state.revision, author, writtenMillis, List.copyOf(state.events), Map.copyOf(state.entries)));
+        state.history.record(recentCommits.getLast(), now, reason);
         state.events.clear();
-        while (history.size() > bounds.commitsMax() || historyBytes() > bounds.commitBytesMax()) {
-            beforeHistory = history.remove().after();
+        while (recentCommits.size() > bounds.commitsMax() || commitBytes() > bounds.commitBytesMax()) {
+            beforeCommits = recentCommits.remove().after();
         }
     }
 
@@ -207,8 +227,8 @@ final class NaiveStore {
                 + NaiveState.utf8(entry.author().subject());
     }
 
-    long historyBytes() {
-        return history.stream()
+    long commitBytes() {
+        return recentCommits.stream()
                 .mapToLong(past -> 200
                         + past.events().stream().mapToLong(NaiveStore::bytes).sum())
                 .sum();
@@ -229,17 +249,19 @@ final class NaiveStore {
         return state;
     }
 
-    List<Past> history() {
-        return new ArrayList<>(history);
+    List<Past> recentCommits() {
+        return new ArrayList<>(recentCommits);
     }
 
     /** Returns the entries after a revision; empty if they are no longer known or the revision is in the future. */
     Optional<Map<EntryName, Entry>> at(long revision) {
-        long before = history.isEmpty() ? state.revision : history.getFirst().revision() - 1;
+        long before = recentCommits.isEmpty()
+                ? state.revision
+                : recentCommits.getFirst().revision() - 1;
         if (revision == before) {
-            return Optional.of(history.isEmpty() ? state.entries : beforeHistory);
+            return Optional.of(recentCommits.isEmpty() ? state.entries : beforeCommits);
         }
-        return history.stream()
+        return recentCommits.stream()
                 .filter(past -> past.revision() == revision)
                 .map(Past::after)
                 .findFirst();

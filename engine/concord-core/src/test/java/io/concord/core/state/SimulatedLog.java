@@ -3,6 +3,7 @@ package io.concord.core.state;
 import io.concord.core.command.Command;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.model.RequestId;
 import io.concord.core.model.Token;
@@ -10,6 +11,7 @@ import io.concord.core.operation.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 
 /**
@@ -19,11 +21,12 @@ import java.util.Random;
 final class SimulatedLog {
     static final String[] SUBJECTS = {"alice", "bob"};
 
-    /** A command with the cluster's time in its entry of the log. */
-    record Item(long timeMillis, Command command) {}
+    /** A command with the cluster's time and format level in its entry of the log. */
+    record Item(long timeMillis, int formatLevel, Command command) {}
 
     private final Random random;
     private final SimulatedOperations operations;
+    private final SimulatedEdits edits;
     private final List<Item> items = new ArrayList<>();
     private final List<Command.Write> writes = new ArrayList<>();
 
@@ -35,13 +38,17 @@ final class SimulatedLog {
         this.guide = new Keyspace(bounds);
         this.random = random;
         this.operations = new SimulatedOperations(random);
+        this.edits = new SimulatedEdits(random, operations);
     }
 
-    static List<Item> of(Random random, Bounds bounds, int length) {
+    /** @param upgrade the position from which the log has the format level of the history */
+    static List<Item> of(Random random, Bounds bounds, int length, int upgrade) {
         var log = new SimulatedLog(random, bounds);
         while (log.items.size() < length) {
             log.nowMillis += log.pause();
-            var item = new Item(log.nowMillis, log.next());
+            int level = log.items.size() < upgrade ? FormatLevel.FIRST : FormatLevel.HISTORY;
+            log.guide.reach(level);
+            var item = new Item(log.nowMillis, level, log.next());
             log.guide.apply(item.timeMillis(), item.command());
             log.items.add(item);
         }
@@ -59,7 +66,7 @@ final class SimulatedLog {
     private Command next() {
         int kind = random.nextInt(100);
         if (kind < 12) {
-            return new Command.Tick(clock());
+            return new Command.Tick(clock(), hasHistory() ? edits.share() : OptionalLong.empty());
         }
         if (kind < 20) {
             var batch = new ArrayList<Command.Write>();
@@ -76,19 +83,25 @@ final class SimulatedLog {
         if (random.nextInt(5) == 0 && !writes.isEmpty()) {
             return again(writes.get(random.nextInt(writes.size())));
         }
-        Operation operation = operations.next(items.size());
+        Operation operation =
+                hasHistory() && random.nextInt(3) == 0 ? edits.next(guide.view()) : operations.next(items.size());
         var origin = new Origin(
                 new Author("", SUBJECTS[random.nextInt(SUBJECTS.length)]),
                 random.nextBoolean() ? Optional.empty() : Optional.of(new Token("t" + random.nextInt(20), clock())),
-                new RequestId("r" + random.nextInt(200)),
+                new RequestId("r" + random.nextInt(hasHistory() ? 2_000 : 200)),
                 clock(),
                 Math.max(0, nowMillis - random.nextInt(4) + random.nextInt(3)),
                 new LeasePermissions(random.nextInt(3) == 0, random.nextBoolean() ? 0 : 1 + random.nextInt(3)),
-                Math.max(0, guide.view().rules().revision() - (random.nextInt(8) == 0 ? random.nextInt(3) : 0)));
+                Math.max(0, guide.view().rules().revision() - (random.nextInt(8) == 0 ? random.nextInt(3) : 0)),
+                hasHistory() && random.nextInt(4) == 0 ? "ticket " + items.size() : "");
         long deadlineMillis = random.nextInt(4) == 0 ? nowMillis + random.nextInt(5) : Command.Write.NO_DEADLINE;
         var write = new Command.Write(origin, deadlineMillis, operation);
         writes.add(write);
         return write;
+    }
+
+    private boolean hasHistory() {
+        return guide.view().past().isKept();
     }
 
     /** Returns another attempt, which is mostly authorised by the current access rules, as in the service. */

@@ -183,6 +183,10 @@ final class SimulatedOperations {
         return new Key(pick(KEYS));
     }
 
+    String prefix() {
+        return pick(PREFIXES);
+    }
+
     KeyRange keys() {
         return new KeyRange(random.nextBoolean() ? "" : pick(PREFIXES), bound(), bound());
     }
@@ -226,7 +230,7 @@ final class SimulatedOperations {
         };
     }
 
-    private Expiry expiry() {
+    Expiry expiry() {
         return random.nextInt(5) == 0 ? Expiry.keptOr(newLifetime()) : newLifetime();
     }
 

@@ -7,8 +7,10 @@ import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.command.Batched;
 import io.concord.core.command.Command;
 import io.concord.core.command.CommandCodec;
+import io.concord.core.command.Edited;
 import io.concord.core.command.ReplyCodec;
 import io.concord.core.format.Format;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
@@ -18,8 +20,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,20 +39,51 @@ class SimulationTest {
 
     @Test
     void replicas_agree_with_each_other_and_with_a_naive_store() {
-        var restored = new AtomicLong();
+        var seen = simulate(random -> LOG_LENGTH);
+
+        if (Seeds.COUNT >= 100) {
+            assertThat(seen.get("Restored"))
+                    .as("restores that came to their end")
+                    .isGreaterThan(Seeds.COUNT / 20);
+        }
+    }
+
+    @Test
+    void after_the_upgrade_the_history_keeps_what_it_must_and_never_gives_a_wrong_answer() {
+        var seen = simulate(random -> random.nextInt(2) * random.nextInt(LOG_LENGTH / 3));
+
+        if (Seeds.COUNT >= 40) {
+            assertThat(seen)
+                    .containsKeys(
+                            "UndoNewest",
+                            "UndoCommit",
+                            "UndoTo",
+                            "Import",
+                            "Copy",
+                            "PurgeHistory",
+                            "PutHistoryPolicy",
+                            "DeleteHistoryPolicy")
+                    .containsKeys("TOO_OLD", "NO_HISTORY", "CHANGED", "answered");
+        }
+    }
+
+    /**
+     * Runs all seeds, and returns how often each rare case has occurred.
+     *
+     * @param upgrade chooses the position from which the log has the format level of the history
+     */
+    private static Map<String, Integer> simulate(ToIntFunction<Random> upgrade) {
+        var seen = new TreeMap<String, Integer>();
         Seeds.all().forEach(seed -> {
             try {
-                var simulation = new Simulation(new Random(seed));
-                simulation.run();
-                restored.addAndGet(simulation.restored());
+                var random = new Random(seed);
+                new Simulation(random, upgrade.applyAsInt(random), name -> seen.merge(name, 1, Integer::sum)).run();
             } catch (AssertionError | Exception e) {
                 throw new AssertionError(
                         "failed; run it again with -Drandom.seed=" + seed + " -Dsimulation.seeds=1", e);
             }
         });
-        if (Seeds.COUNT >= 100) {
-            assertThat(restored).as("restores that came to their end").hasValueGreaterThan(Seeds.COUNT / 20);
-        }
+        return seen;
     }
 
     /** Returns the write without the revision of the access rules that allowed it, which differs between attempts. */
@@ -62,7 +98,8 @@ class SimulationTest {
             var bounds = new Bounds(4, 5_000, 10, 10_000, 3);
             var keyspace = new Keyspace(bounds);
             var decided = new HashSet<Command>();
-            for (var item : SimulatedLog.of(new Random(seed), bounds, LOG_LENGTH)) {
+            for (var item : SimulatedLog.of(new Random(seed), bounds, LOG_LENGTH, LOG_LENGTH / 2)) {
+                keyspace.reach(item.formatLevel());
                 var applied = keyspace.apply(item.timeMillis(), item.command());
 
                 var writes = writesOf(item.command());
@@ -101,41 +138,80 @@ class SimulationTest {
     private static final class Simulation {
         private final Random random;
         private final Bounds bounds;
-        private final List<Long> times = new ArrayList<>();
+        private final Consumer<String> seen;
+        private final List<SimulatedLog.Item> items;
         private final List<byte[]> log = new ArrayList<>();
         private final List<Reply> replies = new ArrayList<>();
         private final List<byte[]> digests = new ArrayList<>();
         private final List<Replica> replicas = new ArrayList<>();
 
-        Simulation(Random random) {
+        Simulation(Random random, int upgrade, Consumer<String> seen) throws IOException {
             this.random = random;
+            this.seen = seen;
             this.bounds = randomBounds();
-            var operations = new SimulatedOperations(random);
+            this.items = SimulatedLog.of(random, bounds, LOG_LENGTH, upgrade);
+            var edits = new SimulatedEdits(random, new SimulatedOperations(random));
             var naive = new NaiveStore(bounds);
             var first = new Keyspace(bounds);
             digests.add(first.view().digest());
-            for (var item : SimulatedLog.of(random, bounds, LOG_LENGTH)) {
-                times.add(item.timeMillis());
-                log.add(CommandCodec.encode(item.command(), FormatVersions.CURRENT.newest(Format.COMMAND)));
-                replies.add(naive.apply(item.timeMillis(), item.command()));
-                assertThat(first.apply(item.timeMillis(), item.command()).reply())
-                        .as("to %s", item)
-                        .isEqualTo(last(replies));
+            for (var item : items) {
+                log.add(CommandCodec.encode(
+                        item.command(), FormatVersions.CURRENT.at(item.formatLevel(), Format.COMMAND)));
+                first.reach(item.formatLevel());
+                naive.reach(item.formatLevel());
+                var reply = first.apply(item.timeMillis(), item.command()).reply();
+                assertThat(reply).as("to %s", item).isEqualTo(naive.apply(item.timeMillis(), item.command(), reply));
+                replies.add(reply);
+                count(item.command(), reply);
                 digests.add(first.view().digest());
-                var likeness = new Likeness(naive, first.view());
-                likeness.check();
-                long revision = first.view().revision() - random.nextInt(20) + 1;
-                likeness.checkRange(operations.namespace(), operations.keys(), revision);
+                compare(naive, first.view(), edits);
+            }
+            if (first.view().past().isKept()) {
+                compareBackup(naive, first.view(), edits);
             }
             for (int i = 0; i < REPLICAS; i++) {
                 replicas.add(new Replica());
             }
         }
 
-        long restored() {
-            return replies.stream()
-                    .filter(reply -> reply.outcome() instanceof AdministrationOutcome.Restored && !reply.replayed())
-                    .count();
+        private void compare(NaiveStore naive, KeyspaceView view, SimulatedEdits edits) {
+            var likeness = new Likeness(naive, view);
+            likeness.check();
+            likeness.checkRange(
+                    edits.operations().namespace(),
+                    edits.operations().keys(),
+                    view.revision() - random.nextInt(20) + 1);
+            var past = new PastLikeness(naive.state().history, view);
+            past.check();
+            for (int i = 0; i < 4 && view.past().isKept(); i++) {
+                seen.accept(past.checkAt(edits.scope(view), edits.point(view)) ? "answered" : "refused");
+            }
+        }
+
+        private void compareBackup(NaiveStore naive, KeyspaceView view, SimulatedEdits edits) throws IOException {
+            var restored = Restoring.fromBackup(view, 5 + random.nextInt(20));
+            assertThat(restored.past().policies()).isEqualTo(view.past().policies());
+            var past = new PastLikeness(naive.state().history, view);
+            for (int i = 0; i < 20; i++) {
+                past.checkRestored(restored, edits.scope(view), edits.point(view));
+            }
+        }
+
+        /** Counts the operations on the history that had an effect, their obstacles, and finished restores. */
+        private void count(Command command, Reply whole) {
+            var writes = writesOf(command);
+            for (int i = 0; i < writes.size(); i++) {
+                var reply = repliesOf(whole).get(i);
+                var outcome = reply.outcome();
+                if ((outcome instanceof Edited edited && edited.created() + edited.updated() + edited.deleted() > 0)
+                        || (outcome instanceof AdministrationOutcome.HistoryChanged changed && changed.dropped() > 0)) {
+                    seen.accept(writes.get(i).operation().getClass().getSimpleName());
+                } else if (outcome instanceof Refusal.EditRefused refused) {
+                    seen.accept(refused.obstacle().name());
+                } else if (outcome instanceof AdministrationOutcome.Restored && !reply.replayed()) {
+                    seen.accept("Restored");
+                }
+            }
         }
 
         private Bounds randomBounds() {
@@ -145,10 +221,6 @@ class SimulationTest {
                     1 + random.nextInt(40),
                     random.nextInt(20_000),
                     1 + random.nextInt(6));
-        }
-
-        private static <T> T last(List<T> list) {
-            return list.get(list.size() - 1);
         }
 
         void run() throws IOException {
@@ -172,7 +244,9 @@ class SimulationTest {
             void applySome() {
                 int end = Math.min(LOG_LENGTH, position + 1 + random.nextInt(20));
                 while (position < end) {
-                    var applied = keyspace.apply(times.get(position), CommandCodec.decode(log.get(position)));
+                    var item = items.get(position);
+                    keyspace.reach(item.formatLevel());
+                    var applied = keyspace.apply(item.timeMillis(), CommandCodec.decode(log.get(position)));
                     var reply = ReplyCodec.decode(ReplyCodec.encode(applied.reply()));
                     assertThat(reply).as("position %d", position).isEqualTo(replies.get(position));
                     position++;
@@ -184,7 +258,10 @@ class SimulationTest {
 
             void takeSnapshot() throws IOException {
                 var bytes = new ByteArrayOutputStream();
-                keyspace.view().writeTo(bytes);
+                int level = position == 0
+                        ? FormatLevel.FIRST
+                        : items.get(position - 1).formatLevel();
+                keyspace.view().writeTo(bytes, FormatVersions.CURRENT.at(level, Format.SNAPSHOT));
                 snapshot = bytes.toByteArray();
                 snapshotPosition = position;
             }

@@ -134,7 +134,7 @@ class SnapshotRefusalTest {
     }
 
     @Test
-    void requests_and_history_beyond_the_limits_are_refused() {
+    void requests_and_commits_beyond_the_limits_are_refused() {
         var large = Samples.entry("a", "x".repeat(60_000), 1, 1, Lifetime.FOREVER);
         var outcome = new DataOutcome.Found(1, Optional.of(large));
         var r1 = SnapshotFormat.write(RememberedRequest.of(Samples.put("r1", 100, "a", "1"), outcome, 9));

@@ -46,7 +46,7 @@ class SnapshotTest {
     private static final Bounds BOUNDS = new Bounds(5, 100_000, 6, 100_000, 1_000);
 
     /**
-     * Returns a store with a forgotten request, a lease, deadlines, namespaces with settings, and a history with every kind of
+     * Returns a store with a forgotten request, a lease, deadlines, namespaces with settings, and commits with every kind of
      * event.
      */
     private static Keyspace sample() {

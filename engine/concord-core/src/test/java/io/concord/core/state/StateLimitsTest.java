@@ -155,7 +155,7 @@ class StateLimitsTest {
 
     /**
      * Clearing allocates only a handful of objects, whatever the number of entries. A million events exceed the limit of the
-     * history.
+     * recent commits.
      */
     @Test
     @org.junit.jupiter.api.Tag("long")
@@ -352,6 +352,7 @@ class StateLimitsTest {
                 Tokens.NONE,
                 RequestMemory.empty(Bounds.STANDARD),
                 RecentCommits.startingAt(Bounds.STANDARD, 2),
+                History.NONE,
                 1,
                 0,
                 0,

@@ -25,7 +25,7 @@ record ViewConsole(KeyspaceView view) {
             "rules",
             "tokens",
             "keys",
-            "history",
+            "commits",
             "outcome",
             "restore-progress");
 
@@ -43,7 +43,7 @@ record ViewConsole(KeyspaceView view) {
             case "rules" -> rules();
             case "tokens" -> tokens(line);
             case "keys" -> keys();
-            case "history" -> history(line);
+            case "commits" -> commits(line);
             case "outcome" -> outcome(line);
             case "restore-progress" -> view.restore().map(Object::toString).orElse("none");
             default -> state();
@@ -145,10 +145,10 @@ record ViewConsole(KeyspaceView view) {
                         key.id(), key.by(), key.createdMillis(), key.retiredMillis(), key.neededUntilMillis()));
     }
 
-    private String history(Arguments line) {
-        var history = view.recentCommits();
+    private String commits(Arguments line) {
+        var commits = view.recentCommits();
         return lines(
-                history.from(line.number("revision", history.oldestRevision())),
+                commits.from(line.number("revision", commits.oldestRevision())),
                 commit -> commit.revision() + " by " + commit.author() + " at " + commit.writtenMillis()
                         + Shown.commit(commit));
     }
