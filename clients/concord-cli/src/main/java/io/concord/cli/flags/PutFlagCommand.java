@@ -3,6 +3,7 @@ package io.concord.cli.flags;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.ChangeCommand;
+import io.concord.cli.remote.ReasonOption;
 import io.concord.core.protocol.Routes;
 import io.concord.openfeature.evaluator.Document;
 import io.concord.openfeature.evaluator.Node;
@@ -42,6 +43,9 @@ final class PutFlagCommand extends ChangeCommand {
 
     @Mixin
     private PrefixOption prefix = new PrefixOption();
+
+    @Mixin
+    private ReasonOption reason = new ReasonOption();
 
     @Parameters(
             arity = "0..1",
@@ -113,7 +117,7 @@ final class PutFlagCommand extends ChangeCommand {
     }
 
     private long commit(JsonObjectBuilder transaction) {
-        var outcome = send(Request.post(Routes.TRANSACTIONS)
+        var outcome = send(reason.on(Request.post(Routes.TRANSACTIONS))
                         .json(transaction.build().toString()))
                 .json();
         if (!outcome.getBoolean("succeeded")) {

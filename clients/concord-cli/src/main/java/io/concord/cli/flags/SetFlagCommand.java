@@ -3,6 +3,7 @@ package io.concord.cli.flags;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.ChangeCommand;
+import io.concord.cli.remote.ReasonOption;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
@@ -32,6 +33,9 @@ import picocli.CommandLine.Parameters;
 final class SetFlagCommand extends ChangeCommand {
     @Mixin
     private PrefixOption prefix = new PrefixOption();
+
+    @Mixin
+    private ReasonOption reason = new ReasonOption();
 
     @Parameters(index = "0", paramLabel = "FLAG", description = "Key of the flag.")
     private String flag = "";
@@ -63,7 +67,7 @@ final class SetFlagCommand extends ChangeCommand {
                 .orElseGet(() -> FlagDefinition.create(flag, variant));
         var after = (percent == null ? definition.forAll(variant, force) : definition.forSome(variant, percent, force))
                 .toString();
-        var request = Request.put(Routes.KV)
+        var request = reason.on(Request.put(Routes.KV))
                 .with(QueryParameters.KEY, stored.prefix() + flag)
                 .json(after);
         var answer =

@@ -5,18 +5,13 @@ import io.concord.core.model.RequestId;
 import io.concord.core.protocol.Headers;
 import io.concord.transport.Request;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of every write, for {@code @Mixin}. */
-final class WriteOptions {
-    @Option(
-            names = "--request-id",
-            paramLabel = "ID",
-            description = {
-                "Id of this write. If it is sent again with the same id, it is applied only once (default: a new id).",
-                "'concord request ID' shows its outcome."
-            })
-    private @Nullable String id;
+/** The options of a write that can depend on a lock, for {@code @Mixin}. */
+public final class WriteOptions {
+    @Mixin
+    private EditOptions common = new EditOptions();
 
     @Option(
             names = "--fence",
@@ -26,8 +21,8 @@ final class WriteOptions {
     private @Nullable String fence;
 
     /** Returns the write with these options; without an id, the write keeps its own. */
-    Request on(Request request) {
-        var named = id == null ? request : request.named(checked(id));
+    public Request on(Request request) {
+        var named = common.on(request);
         return fence == null ? named : named.withHeader(Headers.FENCE, fence);
     }
 

@@ -1,0 +1,34 @@
+package io.concord.cli.remote;
+
+import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.ExitCodes;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Explains the answer of a server whose release does not know a route or a query parameter yet. */
+public final class OldServer {
+    /** Released servers have no code of their own for this, so their words decide. */
+    private static final Pattern UNKNOWN =
+            Pattern.compile("no such path;|query parameter '[a-z-]+' is (unknown|not known here);");
+
+    private OldServer() {}
+
+    /**
+     * Returns the result of a request.
+     *
+     * @throws CommandFailure with {@link ExitCodes#REFUSED} if the server is too old; other failures pass unchanged
+     */
+    public static <T> T refusing(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (CommandFailure e) {
+            if (!UNKNOWN.matcher(String.valueOf(e.getMessage())).lookingAt()) {
+                throw e;
+            }
+            throw new CommandFailure(
+                    ExitCodes.REFUSED,
+                    "the server is too old for this command. Upgrade all members, then run 'concord upgrade finish'."
+                            + " It answered: " + e.getMessage());
+        }
+    }
+}
