@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The history policies of the store, by ascending namespace and prefix. Immutable. */
 record Policies(List<StoredPolicy> ascending) {
-    static final Policies NONE = new Policies(List.of());
-
     private static final Comparator<StoredPolicy> ORDER = Comparator.comparing(
                     (StoredPolicy stored) -> stored.scope().namespace())
             .thenComparing(stored -> stored.scope().text(), CodePointOrder::compare);
+
+    static final Policies NONE = new Policies(List.of());
 
     Policies {
         ascending = ascending.stream().sorted(ORDER).toList();
