@@ -75,6 +75,11 @@ public interface Concord extends AutoCloseable {
         return entries().transaction();
     }
 
+    /** Returns the earlier versions of the entries: {@code entries().history()}. */
+    default History<String> history() {
+        return entries().history();
+    }
+
     /** Watches entries: {@code entries().watch(prefix, observer)}. */
     default Registration watch(String prefix, ChangeObserver<String> observer) {
         return entries().watch(prefix, observer);

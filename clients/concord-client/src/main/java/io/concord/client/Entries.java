@@ -29,6 +29,16 @@ public interface Entries<V> {
      */
     Entries<V> guardedBy(String fence);
 
+    /**
+     * Returns the same entries, whose writes, transactions and edits have a reason. The {@link History} keeps it with each version;
+     * for keys without history it is dropped. Each write is a request of its own, as with {@link #guardedBy}.
+     *
+     * @param reason any text of at most 1,024 bytes in UTF-8; empty for none
+     */
+    default Entries<V> withReason(String reason) {
+        throw unsupported("withReason");
+    }
+
     /** Returns an entry; empty if there is none. */
     default Optional<Entry<V>> get(String key) {
         return Waiting.forRead(getAsync(key));
@@ -156,6 +166,46 @@ public interface Entries<V> {
     /** Like {@link #list}, but reads all pages at once. */
     CompletableFuture<List<Entry<V>>> listAsync(String prefix);
 
+    /** Returns the number of entries whose keys begin with a prefix, without reading them. */
+    default long count(String prefix) {
+        return Waiting.forRead(countAsync(prefix));
+    }
+
+    /** Like {@link #count}. */
+    default CompletableFuture<Long> countAsync(String prefix) {
+        throw unsupported("countAsync");
+    }
+
+    /**
+     * Lists one level below a prefix, as for a directory. All keys that have the separator after the prefix appear as folders with
+     * counts. A folder costs the same however many entries it has. Reads page by page, like {@link #list}.
+     *
+     * @param separator not empty, such as {@code /}
+     */
+    default Iterable<Child<V>> browse(String prefix, String separator) {
+        throw unsupported("browse");
+    }
+
+    /** Like {@link #browse}, but reads all pages at once. */
+    default CompletableFuture<List<Child<V>>> browseAsync(String prefix, String separator) {
+        throw unsupported("browseAsync");
+    }
+
+    /**
+     * Returns the entries below a prefix whose key or value contains a text, ignoring case. Reads page by page, like {@link #list}.
+     * For each page, the cluster examines at most 10,000 entries. The iterator asks for more only until it has the next match.
+     *
+     * @param text not empty; it has no wildcards
+     */
+    default Iterable<Entry<V>> search(String prefix, String text) {
+        throw unsupported("search");
+    }
+
+    /** Like {@link #search}, but reads all pages at once. */
+    default CompletableFuture<List<Entry<V>>> searchAsync(String prefix, String text) {
+        throw unsupported("searchAsync");
+    }
+
     /**
      * Tells an observer of each change of the entries whose keys begin with a prefix, once and in order. The client resumes a
      * broken connection without loss. Returns when the watch has begun, so that every later change is reported.
@@ -185,4 +235,47 @@ public interface Entries<V> {
 
     /** Begins a transaction, whose steps apply to this namespace. */
     Transaction transaction();
+
+    /** Returns the earlier versions of these entries. */
+    default History<V> history() {
+        throw unsupported("history");
+    }
+
+    /**
+     * Prepares to write many entries in one commit. They get no tags, and the default time to live of the namespace.
+     *
+     * @param values by key; at most 10,000, with 8 MiB in all
+     */
+    default Edit<V> prepareImport(Map<String, V> values) {
+        throw unsupported("prepareImport");
+    }
+
+    /**
+     * Like {@link #prepareImport(Map)}, and deletes all other entries with a prefix in the same commit.
+     *
+     * @param values by whole key, with the prefix
+     */
+    default Edit<V> prepareImport(Map<String, V> values, String prunedPrefix) {
+        throw unsupported("prepareImport");
+    }
+
+    /**
+     * Prepares to copy all entries with a prefix to another prefix, with their tags and times to live.
+     *
+     * @param overwrite whether to replace entries with other contents. Otherwise such an entry refuses the whole copy, with the code
+     *     {@code precondition-failed}
+     */
+    default Edit<V> prepareCopy(String fromPrefix, String toPrefix, boolean overwrite) {
+        throw unsupported("prepareCopy");
+    }
+
+    /** Like {@link #prepareCopy}, and deletes the originals in the same commit. */
+    default Edit<V> prepareMove(String fromPrefix, String toPrefix, boolean overwrite) {
+        throw unsupported("prepareMove");
+    }
+
+    /** The client implements all methods. The defaults keep older implementations of applications working. */
+    private UnsupportedOperationException unsupported(String method) {
+        return new UnsupportedOperationException(getClass().getName() + " does not implement " + method);
+    }
 }

@@ -8,15 +8,29 @@ import java.util.Optional;
 public final class Entry<V> {
     private final io.concord.core.model.Entry stored;
     private final Codec<V> codec;
+    private final boolean hasValue;
 
     /** @param stored has its deadline in the time of this machine's clock */
     Entry(io.concord.core.model.Entry stored, Codec<V> codec) {
+        this(stored, codec, true);
+    }
+
+    Entry(io.concord.core.model.Entry stored, Codec<V> codec, boolean hasValue) {
         this.stored = stored;
         this.codec = codec;
+        this.hasValue = hasValue;
     }
 
     public String key() {
         return stored.key().text();
+    }
+
+    /**
+     * Returns whether the value was read. It is missing only in a very large {@link Edit.Preview}. Then {@link #value} and {@link
+     * #bytes} throw an {@link IllegalStateException}.
+     */
+    public boolean hasValue() {
+        return hasValue;
     }
 
     /**
@@ -27,8 +41,9 @@ public final class Entry<V> {
     // Justification: a codec may throw anything.
     @SuppressWarnings("IllegalCatch")
     public V value() {
+        var bytes = bytes();
         try {
-            return codec.decode(bytes());
+            return codec.decode(bytes);
         } catch (Exception e) {
             throw new UndecodableException(
                     "the value of '" + stored.key() + "' (" + stored.value() + ") cannot be decoded", e);
@@ -37,6 +52,10 @@ public final class Entry<V> {
 
     /** Returns a copy of the bytes of the value. */
     public byte[] bytes() {
+        if (!hasValue) {
+            throw new IllegalStateException(
+                    "the dry run is too large to have the value of '" + stored.key() + "'; check hasValue() first");
+        }
         return stored.value().toByteArray();
     }
 
@@ -81,7 +100,7 @@ public final class Entry<V> {
 
     /** Returns the same entry with a value of another type. */
     public <T> Entry<T> as(Codec<T> other) {
-        return new Entry<>(stored, other);
+        return new Entry<>(stored, other, hasValue);
     }
 
     /** Returns whether both are the same entry at the same revision. */

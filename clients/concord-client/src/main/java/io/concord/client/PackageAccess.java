@@ -13,6 +13,11 @@ final class PackageAccess implements ApiAccess {
     }
 
     @Override
+    public <V> Entry<V> entry(Json json, Codec<V> codec) {
+        return new Entry<>(json.entry(), codec, json.find("value").isPresent());
+    }
+
+    @Override
     public Committed committed(long revision, boolean succeeded, List<String> keys, List<Json> outcomes) {
         return new Committed(revision, succeeded, keys, outcomes);
     }

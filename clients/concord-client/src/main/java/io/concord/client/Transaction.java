@@ -24,6 +24,11 @@ public interface Transaction {
     /** Applies the following conditions and steps to another namespace. */
     Transaction in(String namespace);
 
+    /** Sets the reason that the history keeps with all changes of this transaction. See {@link Entries#withReason}. */
+    default Transaction withReason(String reason) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement withReason");
+    }
+
     /** Adds the condition that the entry does not exist. */
     Transaction ifAbsent(String key);
 

@@ -132,6 +132,10 @@ public final class HttpStoreConnection implements StoreConnection {
      *     operations do
      */
     public CompletableFuture<String> send(Request request) {
+        if (request.body().length > OperationQueue.REQUEST_BYTES_MAX) {
+            var failure = OperationQueue.tooLarge(request.subject(), request.body().length);
+            return CompletableFuture.failedFuture(environment.exceptions().apply(failure));
+        }
         leaderSearch.onOperation();
         return requests.send(request.isRepeatable() ? request : request.named(newRequestId()));
     }

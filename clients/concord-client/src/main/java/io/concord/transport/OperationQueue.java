@@ -22,7 +22,7 @@ final class OperationQueue {
      * Maximum size of a request. Open Liberty closes the connection of a larger one without an answer, as if the endpoint were
      * down.
      */
-    private static final long REQUEST_BYTES_MAX = 16L * 1024 * 1024;
+    static final long REQUEST_BYTES_MAX = 16L * 1024 * 1024;
 
     private final TransportSettings settings;
     private final TreeSet<Pending> open = new TreeSet<>(Pending::compareDeadlines);
@@ -62,14 +62,19 @@ final class OperationQueue {
         this.settings = settings;
     }
 
+    /** Returns the refusal of a request that no node accepts. */
+    static Failure tooLarge(String subject, long bytes) {
+        return Failure.refused(
+                ErrorCode.TOO_LARGE.code(),
+                subject + " was refused: it has " + bytes + " bytes, and the maximum for a request is "
+                        + REQUEST_BYTES_MAX);
+    }
+
     /** Adds an operation, or returns a failure that names the limit it would exceed. */
     Optional<Failure> add(Pending pending, long nowNanos) {
         long size = pending.target().bytesMax();
         if (size > REQUEST_BYTES_MAX) {
-            return Optional.of(Failure.refused(
-                    ErrorCode.TOO_LARGE.code(),
-                    pending.describe() + " was refused: it has " + size + " bytes, and the maximum for a request is "
-                            + REQUEST_BYTES_MAX));
+            return Optional.of(tooLarge(pending.describe(), size));
         }
         if (open.size() >= settings.operationsMax()) {
             return Optional.of(full(pending, settings.operationsMax() + " operations", ClientKey.OPERATIONS_MAX));

@@ -15,6 +15,9 @@ public interface ApiAccess {
     /** Creates an entry. The deadline of {@code stored} is in the time of this machine's clock. */
     <V> Entry<V> entry(io.concord.core.model.Entry stored, Codec<V> codec);
 
+    /** Creates an entry from an answer, which may lack the value. */
+    <V> Entry<V> entry(Json json, Codec<V> codec);
+
     /** Creates a result from the key and the outcome of each step that was carried out. */
     Committed committed(long revision, boolean succeeded, List<String> keys, List<Json> outcomes);
 

@@ -66,6 +66,13 @@ public final class Calls {
         });
     }
 
+    /** Like {@link #ask}, for a route or a parameter that older releases of the server do not know. */
+    public CompletableFuture<Json> askNew(Request request) {
+        return ask(request)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        Failures.ofNewRequest(request.subject(), Waiting.causeOf(failure))));
+    }
+
     /** Completes a future on a thread that the application's code may block. */
     public void complete(CompletableFuture<Void> future) {
         connection.callbacks().execute(() -> future.complete(null));

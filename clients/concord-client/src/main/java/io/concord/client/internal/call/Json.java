@@ -82,7 +82,9 @@ public final class Json {
     public Entry entry() {
         return new Entry(
                 new Key(get("key").text()),
-                Value.of(storedBytes(), get("contentType").text()),
+                Value.of(
+                        find("value").isPresent() ? storedBytes() : new byte[0],
+                        get("contentType").text()),
                 get("createRevision").number(),
                 get("revision").number(),
                 get("version").number(),

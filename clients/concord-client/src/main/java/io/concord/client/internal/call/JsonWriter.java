@@ -1,5 +1,6 @@
 package io.concord.client.internal.call;
 
+import java.util.Base64;
 import java.util.Map;
 
 /** Writes a JSON object, member by member. */
@@ -13,6 +14,11 @@ public final class JsonWriter {
         text.append(':');
         write(value);
         return this;
+    }
+
+    /** Adds the bytes of a value, in base64 so that they stay as they are. */
+    public JsonWriter withValue(byte[] bytes) {
+        return with("value", Base64.getEncoder().encodeToString(bytes)).with("encoding", "base64");
     }
 
     @Override

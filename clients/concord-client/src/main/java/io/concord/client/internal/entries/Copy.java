@@ -88,9 +88,9 @@ final class Copy<V> implements WatchObserver {
     public void begun(long revision) {
         while (!isEnded()) {
             try {
-                var whole = Waiting.forRead(source.whole(prefix));
+                var whole = Waiting.forRead(source.list(prefix).whole());
                 entries.clear();
-                whole.entries().forEach(entry -> entries.put(new Key(entry.key()), entry));
+                whole.items().forEach(entry -> entries.put(new Key(entry.key()), entry));
                 read = whole.revision();
                 notifyListeners();
                 return;

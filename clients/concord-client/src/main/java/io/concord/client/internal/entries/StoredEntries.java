@@ -6,59 +6,45 @@ import io.concord.client.Entries;
 import io.concord.client.Entry;
 import io.concord.client.PutOption;
 import io.concord.client.Registration;
-import io.concord.client.Transaction;
 import io.concord.client.Ttl;
 import io.concord.client.internal.call.Calls;
-import io.concord.client.internal.call.Json;
-import io.concord.client.internal.call.Waiting;
+import io.concord.client.internal.call.WriteHeaders;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Lifetime;
-import io.concord.core.model.Limits;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Outcome;
-import io.concord.core.protocol.QueryParameters;
-import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchOperation;
-import io.concord.transport.Request;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The entries of a namespace. Operations go in batches; only the pages of a long list are requests of their own.
+ * The entries of a namespace. Operations go in batches; long lists, transactions and edits are requests of their own.
  *
  * <p>Values are decoded when they are used, so an unreadable entry does not stop a list or a watch.
  */
-public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec) implements Entries<V> {
-    private static final int PAGE_ENTRIES = 1_000;
-
-    /**
-     * A page of a list.
-     *
-     * @param revision at which all pages were read
-     * @param cursor of the next page; empty after the last one
-     */
-    record Page<V>(long revision, List<Entry<V>> entries, Optional<String> cursor) {}
+public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec) implements BaseEntries<V> {
 
     @Override
-    public <T> Entries<T> as(Codec<T> other) {
-        return new StoredEntries<>(calls, namespace, other);
+    public StoredEntries<V> stored() {
+        return this;
     }
 
     @Override
-    public Entries<V> guardedBy(String fence) {
-        return new GuardedEntries<>(this, fence);
+    public WriteHeaders headers() {
+        return WriteHeaders.NONE;
+    }
+
+    /** Returns these entries with headers for their writes. */
+    Entries<V> with(WriteHeaders other) {
+        return other.equals(WriteHeaders.NONE) ? this : new TransactedEntries<>(this, other);
     }
 
     @Override
@@ -120,62 +106,6 @@ public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec)
     }
 
     @Override
-    public Iterable<Entry<V>> list(String prefix) {
-        return () -> new Listing(prefix);
-    }
-
-    @Override
-    public CompletableFuture<List<Entry<V>>> listAsync(String prefix) {
-        return whole(prefix).thenApply(Page::entries);
-    }
-
-    /** Reads all pages, and returns them as one. */
-    CompletableFuture<Page<V>> whole(String prefix) {
-        return first(prefix).thenCompose(first -> withRest(prefix, first));
-    }
-
-    /**
-     * Reads a list with one scan, which can use the standing connection. A list that does not fit starts again by HTTP, because only
-     * those pages have one revision.
-     */
-    private CompletableFuture<Page<V>> first(String prefix) {
-        var scan = new BatchOperation.Scan(
-                namespace, KeyRange.prefix(prefix), null, Limits.RANGE_ENTRIES_MAX, false, false);
-        return calls.read(scan).thenApply(DataOutcome.Listed.class::cast).thenCompose(listed -> {
-            if (listed.more()) {
-                return page(prefix, Optional.empty());
-            }
-            var entries = listed.entries().stream().map(this::read).toList();
-            return CompletableFuture.completedFuture(new Page<>(listed.revision(), entries, Optional.empty()));
-        });
-    }
-
-    private CompletableFuture<Page<V>> withRest(String prefix, Page<V> before) {
-        return before.cursor().isEmpty()
-                ? CompletableFuture.completedFuture(before)
-                : page(prefix, before.cursor()).thenCompose(next -> {
-                    var entries = new ArrayList<>(before.entries());
-                    entries.addAll(next.entries());
-                    return withRest(prefix, new Page<>(before.revision(), entries, next.cursor()));
-                });
-    }
-
-    private CompletableFuture<Page<V>> page(String prefix, Optional<String> cursor) {
-        var request = Request.get("the list of '" + KeyRange.prefix(prefix).prefix() + "'", Routes.KV)
-                .with(QueryParameters.NAMESPACE, namespace.name())
-                .with(QueryParameters.PREFIX, prefix)
-                .with(QueryParameters.LIMIT, PAGE_ENTRIES);
-        return calls.ask(cursor.map(text -> request.with(QueryParameters.CURSOR, text))
-                        .orElse(request))
-                .thenApply(page -> new Page<>(
-                        page.get("revision").number(),
-                        page.get("entries").elements().stream()
-                                .map(entry -> calls.api().entry(entry.entry(), codec))
-                                .toList(),
-                        page.find("cursor").map(Json::text)));
-    }
-
-    @Override
     public CompletableFuture<Registration> watchAsync(String prefix, ChangeObserver<V> observer) {
         var watch = new Watch<>(this, prefix, observer);
         var subscription = calls.connection().watch(namespace, watch);
@@ -197,11 +127,6 @@ public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec)
         return begun;
     }
 
-    @Override
-    public Transaction transaction() {
-        return new StoredTransaction(calls, namespace, Optional.empty());
-    }
-
     /** Returns the bytes of a value with their content type. */
     // Justification: a codec may throw anything.
     @SuppressWarnings("IllegalCatch")
@@ -216,7 +141,7 @@ public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec)
     }
 
     /** Returns an entry from the answer to an operation. Its deadline is in the cluster's time. */
-    private Entry<V> read(io.concord.core.model.Entry stored) {
+    Entry<V> read(io.concord.core.model.Entry stored) {
         var lifetime = stored.lifetime();
         return calls.api()
                 .entry(
@@ -239,35 +164,5 @@ public record StoredEntries<V>(Calls calls, Namespace namespace, Codec<V> codec)
 
     private static Precondition isAt(long revision) {
         return revision == ABSENT ? Precondition.absent() : Precondition.revisionIn(revision);
-    }
-
-    /** Reads the entries page by page. */
-    private final class Listing implements Iterator<Entry<V>> {
-        private final String prefix;
-        private Page<V> page;
-        private int next;
-
-        Listing(String prefix) {
-            this.prefix = prefix;
-            this.page = Waiting.forRead(first(prefix));
-        }
-
-        @Override
-        public boolean hasNext() {
-            while (next == page.entries().size() && page.cursor().isPresent()) {
-                page = Waiting.forRead(page(prefix, page.cursor()));
-                next = 0;
-            }
-            return next < page.entries().size();
-        }
-
-        @Override
-        public Entry<V> next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException();
-            }
-            next++;
-            return page.entries().get(next - 1);
-        }
     }
 }

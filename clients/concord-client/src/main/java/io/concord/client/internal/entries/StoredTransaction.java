@@ -10,6 +10,7 @@ import io.concord.client.internal.call.Calls;
 import io.concord.client.internal.call.Json;
 import io.concord.client.internal.call.JsonWriter;
 import io.concord.client.internal.call.TimeToLive;
+import io.concord.client.internal.call.WriteHeaders;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Tags;
@@ -19,9 +20,7 @@ import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -31,28 +30,33 @@ public final class StoredTransaction implements Transaction {
     private static final String KEY = "key";
     private static final String TARGET = "target";
     private static final String OPERAND = "operand";
-    private static final String VALUE = "value";
 
     private final Calls calls;
-    private final Optional<String> fence;
     private final List<JsonWriter> conditions = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private List<Step> otherwise = List.of();
     private Namespace namespace;
+    private WriteHeaders headers;
     private boolean committed;
 
     /** A step, and the key that it applies to; empty for a range. */
     record Step(JsonWriter json, String key) {}
 
-    public StoredTransaction(Calls calls, Namespace namespace, Optional<String> fence) {
+    public StoredTransaction(Calls calls, Namespace namespace, WriteHeaders headers) {
         this.calls = calls;
         this.namespace = namespace;
-        this.fence = fence;
+        this.headers = headers;
     }
 
     @Override
     public StoredTransaction in(String other) {
         namespace = new Namespace(other);
+        return this;
+    }
+
+    @Override
+    public StoredTransaction withReason(String reason) {
+        headers = headers.withReason(reason);
         return this;
     }
 
@@ -74,7 +78,7 @@ public final class StoredTransaction implements Transaction {
 
     @Override
     public StoredTransaction ifValue(String key, String value) {
-        return condition(value(about(key).with(TARGET, VALUE), value.getBytes(StandardCharsets.UTF_8)));
+        return condition(about(key).with(TARGET, "value").withValue(value.getBytes(StandardCharsets.UTF_8)));
     }
 
     private StoredTransaction condition(JsonWriter condition) {
@@ -94,7 +98,9 @@ public final class StoredTransaction implements Transaction {
     }
 
     private StoredTransaction put(String key, Value content, PutOptions given) {
-        var put = value(about(key).with(OPERATION, "put"), content.toByteArray())
+        var put = about(key)
+                .with(OPERATION, "put")
+                .withValue(content.toByteArray())
                 .with("contentType", content.contentType())
                 .with("tags", given.tags().texts());
         return step(key, expiring(put, given.ttl()));
@@ -146,12 +152,13 @@ public final class StoredTransaction implements Transaction {
 
     @Override
     public StoredTransaction orElse(Consumer<Transaction> other) {
-        var branch = new StoredTransaction(calls, namespace, fence);
+        var branch = new StoredTransaction(calls, namespace, headers);
         other.accept(branch);
         if (!branch.conditions.isEmpty() || !branch.otherwise.isEmpty()) {
             throw new IllegalArgumentException("the steps after orElse cannot have conditions");
         }
         otherwise = branch.steps;
+        headers = branch.headers;
         return this;
     }
 
@@ -182,17 +189,11 @@ public final class StoredTransaction implements Transaction {
         var request = Request.post("the transaction", Routes.TRANSACTIONS)
                 .withBody("application/json", body.toString())
                 .withHeader(Headers.IDEMPOTENCY_KEY, requestId);
-        return calls.ask(
-                fence.map(text -> request.withHeader(Headers.FENCE, text)).orElse(request));
+        return calls.ask(headers.addTo(request));
     }
 
     private JsonWriter about(String key) {
         return new JsonWriter().with(KEY, new Key(key).text()).with("namespace", namespace.name());
-    }
-
-    /** In base64, so that the bytes stay as they are. */
-    private static JsonWriter value(JsonWriter json, byte[] bytes) {
-        return json.with(VALUE, Base64.getEncoder().encodeToString(bytes)).with("encoding", "base64");
     }
 
     private static JsonWriter expiring(JsonWriter json, TimeToLive ttl) {

@@ -6,13 +6,13 @@ import io.concord.client.IndeterminateException;
 import io.concord.client.RefusedException;
 import io.concord.client.internal.call.Calls;
 import io.concord.client.internal.call.TimeToLive;
+import io.concord.client.internal.call.WriteHeaders;
 import io.concord.client.internal.entries.StoredTransaction;
 import io.concord.core.model.CoordinationName;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Routes;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -64,7 +64,7 @@ final class Downgrade extends RemoteQueue {
         var ttl = place.leaseId() == 0
                 ? TimeToLive.after(place.ttlAfter(Duration.ZERO))
                 : TimeToLive.withLease(place.leaseId(), null);
-        var put = new StoredTransaction(calls, Namespace.DEFAULT, Optional.empty());
+        var put = new StoredTransaction(calls, Namespace.DEFAULT, WriteHeaders.NONE);
         put.ifAbsent(key).put(key, SHARED, ttl);
         return put.send(place.id()).thenRun(() -> joined = place.id());
     }

@@ -1,44 +1,32 @@
 package io.concord.client.internal.entries;
 
 import io.concord.client.ChangeObserver;
-import io.concord.client.Codec;
-import io.concord.client.Entries;
 import io.concord.client.Entry;
 import io.concord.client.PutOption;
 import io.concord.client.Registration;
 import io.concord.client.Ttl;
 import io.concord.client.internal.call.Json;
-import java.util.List;
+import io.concord.client.internal.call.WriteHeaders;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Entries whose writes need a lock. Each write is a transaction, because batches take no fence. */
-record GuardedEntries<V>(StoredEntries<V> entries, String fence) implements Entries<V> {
-
-    @Override
-    public <T> Entries<T> as(Codec<T> codec) {
-        return entries.as(codec).guardedBy(fence);
-    }
-
-    @Override
-    public Entries<V> guardedBy(String other) {
-        return entries.guardedBy(other);
-    }
+/** Entries whose writes need a lock or have a reason. Each write is a transaction, because batches take neither. */
+record TransactedEntries<V>(StoredEntries<V> stored, WriteHeaders headers) implements BaseEntries<V> {
 
     @Override
     public CompletableFuture<Long> putAsync(String key, V value, PutOption... options) {
-        return commit(write -> write.put(key, entries.codec(), value, options))
+        return commit(write -> write.put(key, stored.codec(), value, options))
                 .thenApply(done -> done.get("revision").number());
     }
 
     @Override
     public CompletableFuture<Boolean> compareAndSetAsync(
             String key, long expectedRevision, V value, PutOption... options) {
-        return commit(write -> write.ifRevision(key, expectedRevision).put(key, entries.codec(), value, options))
-                .thenApply(GuardedEntries::succeeded);
+        return commit(write -> write.ifRevision(key, expectedRevision).put(key, stored.codec(), value, options))
+                .thenApply(TransactedEntries::succeeded);
     }
 
     @Override
@@ -49,12 +37,12 @@ record GuardedEntries<V>(StoredEntries<V> entries, String fence) implements Entr
 
     @Override
     public CompletableFuture<Boolean> touchAsync(String key, Ttl ttl) {
-        return commit(write -> write.touch(key, ttl)).thenApply(GuardedEntries::existed);
+        return commit(write -> write.touch(key, ttl)).thenApply(TransactedEntries::existed);
     }
 
     @Override
     public CompletableFuture<Boolean> deleteAsync(String key) {
-        return commit(write -> write.delete(key)).thenApply(GuardedEntries::existed);
+        return commit(write -> write.delete(key)).thenApply(TransactedEntries::existed);
     }
 
     @Override
@@ -82,36 +70,21 @@ record GuardedEntries<V>(StoredEntries<V> entries, String fence) implements Entr
     }
 
     private CompletableFuture<Json> commit(UnaryOperator<StoredTransaction> steps) {
-        return steps.apply(transaction()).send(entries.calls().connection().newRequestId());
-    }
-
-    @Override
-    public StoredTransaction transaction() {
-        return new StoredTransaction(entries.calls(), entries.namespace(), Optional.of(fence));
+        return steps.apply(transaction()).send(stored.calls().connection().newRequestId());
     }
 
     @Override
     public CompletableFuture<Optional<Entry<V>>> getAsync(String key) {
-        return entries.getAsync(key);
-    }
-
-    @Override
-    public Iterable<Entry<V>> list(String prefix) {
-        return entries.list(prefix);
-    }
-
-    @Override
-    public CompletableFuture<List<Entry<V>>> listAsync(String prefix) {
-        return entries.listAsync(prefix);
+        return stored.getAsync(key);
     }
 
     @Override
     public CompletableFuture<Registration> watchAsync(String prefix, ChangeObserver<V> observer) {
-        return entries.watchAsync(prefix, observer);
+        return stored.watchAsync(prefix, observer);
     }
 
     @Override
     public CompletableFuture<Registration> observeAsync(String prefix, Consumer<Map<String, Entry<V>>> observer) {
-        return entries.observeAsync(prefix, observer);
+        return stored.observeAsync(prefix, observer);
     }
 }
