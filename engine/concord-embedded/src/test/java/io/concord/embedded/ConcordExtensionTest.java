@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.concord.client.Concord;
 import io.concord.client.Entry;
+import io.concord.client.HistoryPolicy;
 import io.concord.client.Instance;
 import io.concord.client.Ttl;
 import io.concord.jcache.ConcordCachingProvider;
@@ -44,6 +45,21 @@ class ConcordExtensionTest {
         concord.entries().put("fixture", "changed");
         concord.entries().delete("config/url");
         concord.entries().put("new", "1");
+    }
+
+    @RepeatedTest(2)
+    void each_test_begins_without_history_and_with_the_same_policies(Concord concord) {
+        var history = concord.history();
+        assertThat(history.versionsOfAll("")).isEmpty();
+        assertThat(history.policies())
+                .containsExactly(HistoryPolicy.of("config/", 100), HistoryPolicy.of("flags/", 100));
+
+        history.putPolicy(HistoryPolicy.of("", 5));
+        history.deletePolicy("flags/");
+        concord.entries().put("new", "1");
+        concord.entries().put("config/url", "changed");
+        history.undo("config/url");
+        assertThat(concord.entries().get("config/url")).map(Entry::value).contains("jdbc:h2:mem:shop;MODE=MySQL");
     }
 
     @RepeatedTest(2)

@@ -31,7 +31,7 @@ public interface Server {
     /** Stores a text in the default namespace. */
     void put(String key, String text);
 
-    /** Returns the present state, for {@link #reset}. */
+    /** Drops the history, and returns the present state, for {@link #reset}. */
     Object mark();
 
     /**

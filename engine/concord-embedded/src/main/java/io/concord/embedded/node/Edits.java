@@ -1,6 +1,8 @@
 package io.concord.embedded.node;
 
 import io.concord.core.command.Administration;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.StoredPolicy;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -32,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -86,6 +89,26 @@ final class Edits {
         }
         mark.namespaces().forEach(space -> restore(mark, space));
         resetAccess(mark, now);
+        clearHistory(mark);
+    }
+
+    /** Returns the state for {@link #reset}. That cannot bring a history back, so the first test begins without one, too. */
+    KeyspaceView mark() {
+        clearHistory(log.localView());
+        return log.localView();
+    }
+
+    /** Drops all earlier versions, and sets the policies of a state. Versions go when no policy keeps them. */
+    private void clearHistory(KeyspaceView wanted) {
+        var now = log.localView();
+        if (now.past().size() > 0 || !policies(now).equals(policies(wanted))) {
+            policies(now).forEach(policy -> write(new Administration.DeleteHistoryPolicy(policy.scope())));
+            policies(wanted).forEach(policy -> write(new Administration.PutHistoryPolicy(policy)));
+        }
+    }
+
+    private static List<HistoryPolicy> policies(KeyspaceView view) {
+        return view.past().policies().stream().map(StoredPolicy::policy).toList();
     }
 
     private void deleteNewer(KeyspaceView mark, KeyspaceView now, Namespace namespace) {

@@ -113,7 +113,7 @@ public final class EmbeddedServer implements Server {
 
     @Override
     public Object mark() {
-        return running().node().member().log().localView();
+        return edits().mark();
     }
 
     @Override
