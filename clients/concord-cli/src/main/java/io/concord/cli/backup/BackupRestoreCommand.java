@@ -5,6 +5,8 @@ import io.concord.cli.console.Progress;
 import io.concord.cli.remote.Access;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCluster;
+import io.concord.cli.store.NamespaceOption;
+import io.concord.cli.transfer.ImportOptions;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
@@ -12,16 +14,22 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "restore",
         description = {
             "Restores a backup into a cluster. All entries appear in one step at the end, or none.",
+            "With --prefix, imports only those entries, and the cluster keeps all others.",
             "With --abort, cancels a running restore, for example one whose client was lost. The cluster keeps "
                     + "its entries."
         },
@@ -41,6 +49,18 @@ final class BackupRestoreCommand extends ChangeCommand {
             description = "Restore although the cluster has entries. They are all replaced, so create a backup first.")
     private boolean force;
 
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Restore only the entries with this prefix.")
+    private @Nullable String prefix;
+
+    @Mixin
+    private NamespaceOption namespace = new NamespaceOption();
+
+    @Mixin
+    private ImportOptions part = new ImportOptions();
+
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
     /** The backup to restore, or {@code --abort}. */
     static final class Target {
         @Parameters(arity = "0..1", paramLabel = "FILE", description = "Backup file.")
@@ -52,6 +72,18 @@ final class BackupRestoreCommand extends ChangeCommand {
 
     @Override
     public Integer call() {
+        if (prefix != null) {
+            return restorePart(prefix);
+        }
+        // A whole restore must never ignore an option such as --dry-run.
+        for (var mixin : List.of("namespace", "part")) {
+            for (var option :
+                    Objects.requireNonNull(command.mixins().get(mixin)).options()) {
+                if (command.commandLine().getParseResult().hasMatchedOption(option)) {
+                    throw usage(option.longestName() + " can only be used with --prefix");
+                }
+            }
+        }
         if (!target.abort && target.file != null) {
             return restore(target.file);
         }
@@ -59,6 +91,24 @@ final class BackupRestoreCommand extends ChangeCommand {
             throw usage("--force can only be used with FILE, not with --abort");
         }
         return abort();
+    }
+
+    private int restorePart(String start) {
+        if (target.file == null || force) {
+            throw usage("--prefix needs FILE, and cannot be used with --abort or --force");
+        }
+        if (start.isEmpty() && !command.commandLine().getParseResult().hasMatchedOption("--namespace")) {
+            throw usage("--prefix is empty; to restore all entries of a namespace, give --namespace too");
+        }
+        try (var input = input(target.file).repeatable()) {
+            var entries = new BackupEntries(new BackupFile(input.path()), namespace.name(), start);
+            part.run(
+                    new ImportOptions.Subject(entries, namespace.name(), start),
+                    withLongTimeout(access().access()),
+                    terminal(),
+                    isJson());
+        }
+        return ExitCodes.OK;
     }
 
     /** Cancels the running restore, no matter which client started it. It may end in the meantime. */

@@ -58,7 +58,8 @@ final class YamlReader {
         int begun = yaml.getStartMark().getLine() + 1;
         line = begun;
         if (depth > DEPTH_MAX || ++values > VALUES_MAX) {
-            throw new IllegalArgumentException("an alias contains itself, or there are too many values");
+            throw new IllegalArgumentException("an alias contains itself, or there are too many values; the limits are "
+                    + DEPTH_MAX + " levels and " + VALUES_MAX + " values");
         }
         if (!yaml.getTag().startsWith(Tag.PREFIX)) {
             throw new IllegalArgumentException("YAML reads '" + yaml.getTag() + "' as a tag; put it in quotes");

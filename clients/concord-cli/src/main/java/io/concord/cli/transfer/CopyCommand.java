@@ -1,12 +1,17 @@
 package io.concord.cli.transfer;
 
-import io.concord.cli.remote.RemoteCommand;
+import io.concord.core.protocol.Routes;
 import picocli.CommandLine.Command;
 
-@Command(name = "copy")
-public final class CopyCommand extends RemoteCommand {
-    @Override
-    public Integer call() {
-        throw new UnsupportedOperationException("SKELETON");
+/** {@code concord copy}. */
+@Command(
+        name = "copy",
+        description = {
+            "Copies all entries of a prefix to another prefix, in one commit.",
+            "The entries keep their content types, tags, times to live and leases."
+        })
+public final class CopyCommand extends PrefixCommand {
+    public CopyCommand() {
+        super(Routes.COPY);
     }
 }

@@ -1,0 +1,132 @@
+package io.concord.cli.transfer;
+
+import io.concord.cli.console.InputFile;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A file or a directory with entries, in a known format. */
+record EntryFile(InputFile file, FileFormat format) implements EntrySource {
+    /** The beginning of a file that shows which kind of JSON it has. */
+    private static final int HEAD_BYTES = 8192;
+
+    private static final Pattern ETCD = Pattern.compile(
+            "\\s*\\{\\s*\"(header|kvs|count|more)\"\\s*:.*\"(cluster_id|raft_term|create_revision)\"\\s*:",
+            Pattern.DOTALL);
+
+    /** A line of an export, or an object with a key that another object follows. */
+    private static final Pattern LINES = Pattern.compile(
+            "\\s*+\\{(?=.*\"key\" ?:)(?:(?=.*\"contentType\" ?:)(?=.*\"(?:value|bytes|encoding)\" ?:)|.*\\}\\s*\\R\\s*\\{)");
+
+    /**
+     * Finds the format by the file's name and beginning.
+     *
+     * @param file can be read more than once
+     * @param given the format that the user has named
+     */
+    static EntryFile of(InputFile file, @Nullable FileFormat given) {
+        if (given == null && !InputFile.isDash(file.path()) && Files.isDirectory(file.path())) {
+            return new EntryFile(file, FileFormat.DIRECTORY);
+        }
+        var named = Optional.ofNullable(given).or(() -> FileFormat.byName(file.path()));
+        if (named.isPresent() && named.get() != FileFormat.JSON) {
+            return new EntryFile(file, named.get());
+        }
+        var head = head(file);
+        if (head.isBlank() && head.length() < HEAD_BYTES / 2) {
+            // This format has no entries then, where JSON has a mistake.
+            return new EntryFile(file, FileFormat.JSONL);
+        }
+        if (ETCD.matcher(head).lookingAt()) {
+            return new EntryFile(file, FileFormat.ETCD);
+        }
+        if (head.stripLeading().startsWith("[")) {
+            return new EntryFile(
+                    file,
+                    head.toLowerCase(Locale.ROOT).contains("\"flags\"")
+                                    || head.strip().equals("[]")
+                            ? FileFormat.CONSUL
+                            : FileFormat.JSON);
+        }
+        return new EntryFile(
+                file, named.isEmpty() || LINES.matcher(head).lookingAt() ? FileFormat.JSONL : FileFormat.JSON);
+    }
+
+    /** Returns the ASCII characters of the beginning, whatever the encoding is. */
+    private static String head(InputFile file) {
+        try (var in = file.open()) {
+            return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1).replaceAll("[^\\x01-\\x7f]", "");
+        } catch (IOException e) {
+            throw file.unreadable("the entries", e);
+        }
+    }
+
+    @Override
+    public String name() {
+        return file.name();
+    }
+
+    @Override
+    public long size() {
+        return file.size();
+    }
+
+    @Override
+    public boolean hasWholeKeys() {
+        return format.hasWholeKeys();
+    }
+
+    @Override
+    public void read(Consumer<FileEntry> entries, Consumer<String> warnings, LongConsumer progress) {
+        try {
+            if (format == FileFormat.DIRECTORY) {
+                DirectoryReader.read(file.path(), entries, warnings);
+                return;
+            }
+            try (var in = counted(progress)) {
+                read(format, in, entries, warnings);
+            }
+        } catch (IOException e) {
+            throw file.unreadable("the entries", e);
+        }
+    }
+
+    /** Reads any format but a directory. */
+    static void read(FileFormat format, InputStream in, Consumer<FileEntry> entries, Consumer<String> warnings)
+            throws IOException {
+        var properties = new PropertySet(warnings);
+        switch (format) {
+            case JSONL -> JsonLines.read(new TextInput(in), entries);
+            case CONSUL -> PeerExports.readConsul(new TextInput(in), entries);
+            case ETCD -> PeerExports.readEtcd(new TextInput(in), entries);
+            case PROPERTIES -> PropertiesText.read(in, properties);
+            case YAML -> new YamlText(properties).read(new TextInput(in).whole());
+            case JSON -> JsonProperties.read(new TextInput(in), properties);
+            case ENV -> new EnvText(new TextInput(in).whole()).read(properties);
+            case DIRECTORY -> throw new IllegalArgumentException("a directory is not a stream");
+        }
+        properties.entries().forEach(entries);
+    }
+
+    private InputStream counted(LongConsumer progress) throws IOException {
+        return new FilterInputStream(file.open()) {
+            private long total;
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = in.read(bytes, offset, length);
+                total += Math.max(0, count);
+                progress.accept(total);
+                return count;
+            }
+        };
+    }
+}

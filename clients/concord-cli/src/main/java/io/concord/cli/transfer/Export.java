@@ -1,0 +1,13 @@
+package io.concord.cli.transfer;
+
+import java.io.Closeable;
+import java.io.IOException;
+
+/** Where an export writes its entries. A file or a directory appears only with {@link #finish}. */
+interface Export extends Closeable {
+    /** @throws FileMistake if the format cannot hold the entry */
+    void add(String name, FileEntry entry) throws IOException;
+
+    /** Completes the export. Without this call, closing removes what was written. */
+    void finish() throws IOException;
+}

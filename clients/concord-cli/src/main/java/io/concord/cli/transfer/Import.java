@@ -1,0 +1,151 @@
+package io.concord.cli.transfer;
+
+import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.ExitCodes;
+import io.concord.cli.console.Progress;
+import io.concord.cli.console.Terminal;
+import io.concord.cli.remote.OldServer;
+import io.concord.cli.remote.RemoteCluster;
+import io.concord.core.model.Limits;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.Headers;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
+import jakarta.json.JsonObject;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** One import. It reads and checks the whole source first. If that needs several commits, it reads the source again to send them. */
+final class Import {
+    private static final int WARNINGS_MAX = 20;
+
+    /** A smaller source is read too fast for a display of progress in quarters. */
+    private static final long LARGE_BYTES = 16L * 1024 * 1024;
+
+    private final RemoteCluster cluster;
+    private final Terminal terminal;
+    private final EntrySource source;
+    private final Selection selection;
+    private final KeyHashes keys = new KeyHashes();
+    private int warnings;
+    private int written;
+    private boolean isInParts;
+
+    /**
+     * How the entries are written.
+     *
+     * @param options adds the user's request id and reason to a write
+     */
+    record Mode(boolean prune, boolean dryRun, UnaryOperator<Request> options) {}
+
+    Import(RemoteCluster cluster, Terminal terminal, EntrySource source, Selection selection) {
+        this.cluster = cluster;
+        this.terminal = terminal;
+        this.source = source;
+        this.selection = selection;
+    }
+
+    /** Passes on the answer for each commit, or for each page of a dry run. */
+    void run(Mode mode, Consumer<JsonObject> answers) {
+        var checked = check(mode);
+        var pruning = new Pruning(cluster, checked.namespace(), selection.to(), keys);
+        if (checked.parts() == 1) {
+            try {
+                var request = request(checked.namespace(), checked.lastPart());
+                answers.accept(send(request.with(QueryParameters.PRUNE, mode.prune() ? selection.to() : null), mode));
+                return;
+            } catch (CommandFailure e) {
+                // Only the cluster knows whether there is too much to delete for one commit.
+                if (!mode.prune()
+                        || !e.is(ErrorCode.TOO_LARGE)
+                        || pruning.count() + checked.entries() <= Limits.EDIT_CHANGES_MAX) {
+                    throw e;
+                }
+            }
+        }
+        inParts(checked, mode, pruning, answers);
+    }
+
+    private ImportPass check(Mode mode) {
+        var pass = new ImportPass(selection, part -> {}, mode.prune() ? keys::add : key -> {});
+        try (var progress = progress("check")) {
+            pass.read(source, this::warn, progress);
+            if (mode.prune() && pass.leased() > 0) {
+                throw new FileMistake(
+                        0,
+                        "--prune would delete the entries that are left out because of their lease; give --lease-ttl, or omit --prune");
+            }
+            return pass;
+        } catch (FileMistake e) {
+            throw CommandFailure.local(source.name() + ": " + e.getMessage() + ". Nothing was changed", e);
+        }
+    }
+
+    private void inParts(ImportPass checked, Mode mode, Pruning pruning, Consumer<JsonObject> answers) {
+        isInParts = true;
+        terminal.warn("the import is too large for one commit, so it goes in parts: " + checked.parts() + " for its "
+                + checked.entries() + " entries" + (mode.prune() ? ", and more for the deletions" : "")
+                + ". Applications can see it half done. After a break, run the same command again");
+        Function<Request, JsonObject> commit = request -> send(request, mode);
+        Consumer<Part> write = part -> answers.accept(commit.apply(request(checked.namespace(), part)));
+        try (var progress = progress("import")) {
+            var pass = new ImportPass(selection, write, key -> {});
+            pass.read(source, warning -> {}, progress);
+            write.accept(pass.lastPart());
+            if (mode.prune() && pass.selected() != checked.selected()) {
+                throw new FileMistake(0, "the file has changed during the import");
+            }
+            if (mode.prune() && mode.dryRun()) {
+                pruning.preview(answers);
+            } else if (mode.prune()) {
+                pruning.delete(commit, answers);
+            }
+        } catch (FileMistake e) {
+            throw broken(CommandFailure.local(source.name() + ": " + e.getMessage(), e), mode);
+        } catch (CommandFailure e) {
+            throw broken(e, mode);
+        }
+    }
+
+    /** Says how far the import has come. "Unavailable" would tell a script that nothing has happened. */
+    private CommandFailure broken(CommandFailure cause, Mode mode) {
+        if (mode.dryRun() || written == 0) {
+            return cause;
+        }
+        return new CommandFailure(
+                cause.exitCode() == ExitCodes.UNAVAILABLE ? ExitCodes.INDETERMINATE : cause.exitCode(),
+                "the import is incomplete: it has stopped after part " + written
+                        + ". Run the same command again to complete it. The next part failed: " + cause.getMessage());
+    }
+
+    private static Request request(String namespace, Part part) {
+        return Request.post(Routes.IMPORT)
+                .with(QueryParameters.NAMESPACE, namespace)
+                .json(part.body());
+    }
+
+    /** Sends the next write. Each part needs a request id of its own. */
+    private JsonObject send(Request request, Mode mode) {
+        var whole = mode.dryRun()
+                ? request.with(QueryParameters.DRY_RUN, true)
+                : mode.options().apply(request);
+        var id = whole.headers().get(Headers.IDEMPOTENCY_KEY);
+        var named = id == null || !isInParts ? whole : whole.named(id + "-" + (written + 1));
+        var answer = OldServer.refusing(() -> cluster.send(named)).json();
+        written++;
+        return answer;
+    }
+
+    private Progress progress(String what) {
+        return new Progress(terminal, what, source.size() < LARGE_BYTES ? 0 : source.size());
+    }
+
+    private void warn(String warning) {
+        if (++warnings <= WARNINGS_MAX) {
+            terminal.warn(source.name() + ": " + warning
+                    + (warnings == WARNINGS_MAX ? " (further warnings are not shown)" : ""));
+        }
+    }
+}

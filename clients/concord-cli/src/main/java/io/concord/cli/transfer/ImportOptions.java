@@ -1,0 +1,94 @@
+package io.concord.cli.transfer;
+
+import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.Differences;
+import io.concord.cli.console.Terminal;
+import io.concord.cli.remote.RemoteCluster;
+import io.concord.cli.store.EditOptions;
+import io.concord.core.protocol.Durations;
+import jakarta.json.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that say where and how an import writes, for {@code @Mixin}. */
+public final class ImportOptions {
+    private static final List<String> COUNTS = List.of("created", "updated", "deleted", "unchanged");
+
+    @Option(names = "--to", paramLabel = "PREFIX", description = "Prefix that replaces --prefix in the keys.")
+    private @Nullable String to;
+
+    @Option(names = "--prune", description = "Delete the entries of the prefix that the file lacks.")
+    private boolean prune;
+
+    @Option(names = "--dry-run", description = "Print the differences without changing anything.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--lease-ttl",
+            paramLabel = "TIME",
+            description =
+                    "Import the entries that had a lease too, with this time to live: 30s, never, or keep to leave it unchanged.")
+    private @Nullable String leaseTtl;
+
+    @Mixin
+    private EditOptions options = new EditOptions();
+
+    /**
+     * The entries to import, and their place.
+     *
+     * @param namespace null for the one that the source names
+     */
+    public record Subject(EntrySource source, @Nullable String namespace, String prefix) {}
+
+    /** Imports the entries, and prints the result. A dry run prints one line of JSON for each part. */
+    public void run(Subject subject, RemoteCluster cluster, Terminal terminal, boolean isJson) {
+        var totals = new LinkedHashMap<String, Long>();
+        new Import(cluster, terminal, subject.source(), selection(subject))
+                .run(new Import.Mode(prune, dryRun, options::on), answer -> {
+                    totals.put("revision", answer.getJsonNumber("revision").longValue());
+                    COUNTS.forEach(name ->
+                            totals.merge(name, answer.getJsonNumber(name).longValue(), Long::sum));
+                    if (dryRun && isJson) {
+                        terminal.print(answer);
+                    } else if (dryRun) {
+                        Differences.print(terminal, answer.getJsonArray("differences"));
+                    }
+                });
+        var result = JsonTokens.JSON.createObjectBuilder(totals).build();
+        if (!isJson) {
+            terminal.print(summary(result, dryRun));
+        } else if (!dryRun) {
+            terminal.print(result);
+        }
+    }
+
+    /** Returns the last line of an import, a copy or a move. */
+    static String summary(JsonObject answer, boolean dryRun) {
+        return dryRun
+                ? "dry run: " + Differences.summary(answer) + "; nothing was changed"
+                : "revision " + answer.get("revision") + ": " + Differences.summary(answer);
+    }
+
+    private Selection selection(Subject subject) {
+        var selection = Selection.of(subject.source(), subject.namespace(), subject.prefix(), to)
+                .withLeaseTtl(leaseTtl);
+        if (prune && selection.to().isEmpty()) {
+            throw CommandFailure.usage("--prune without a prefix would delete in the whole namespace; give --prefix");
+        }
+        if (prune && Prefixes.endsInWord(selection.to())) {
+            throw CommandFailure.usage(
+                    "--prune would also delete keys in which the last word of the prefix goes on; write "
+                            + FileMistake.quoted(selection.to() + "/"));
+        }
+        if (leaseTtl != null
+                && !leaseTtl.equals("keep")
+                && FileEntry.Life.parse(leaseTtl).isEmpty()) {
+            throw CommandFailure.usage(
+                    "--lease-ttl is " + FileMistake.quoted(leaseTtl) + "; " + Durations.EXAMPLES + ", never or keep");
+        }
+        return selection;
+    }
+}

@@ -1,0 +1,26 @@
+package io.concord.cli.transfer;
+
+import io.concord.cli.console.CommandFailure;
+
+/** Guards against a missing slash at the end of a prefix. */
+final class Prefixes {
+    private Prefixes() {}
+
+    /** Returns whether the prefix ends in a letter or a digit: {@code config/shop} also matches {@code config/shopping}. */
+    static boolean endsInWord(String prefix) {
+        return !prefix.isEmpty() && Character.isLetterOrDigit(prefix.codePointBefore(prefix.length()));
+    }
+
+    /** Returns the prefix that names follow: {@code config/shop} means {@code config/shop/}, but {@code app.} stays. */
+    static String folder(String prefix) {
+        return endsInWord(prefix) ? prefix + "/" : prefix;
+    }
+
+    /** Refuses to replace a prefix by one that would join two words of each key, or double a slash. */
+    static void requireSameEnd(String prefix, String to) {
+        if ((prefix.endsWith("/") && endsInWord(to)) || (to.endsWith("/") && endsInWord(prefix))) {
+            throw CommandFailure.usage("only one of --prefix and --to ends in '/'; write "
+                    + FileMistake.quoted((endsInWord(to) ? to : prefix) + "/"));
+        }
+    }
+}
