@@ -1,5 +1,7 @@
 package io.concord.core;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -85,6 +87,19 @@ class ArchitectureTest {
     }
 
     @Test
+    void the_packages_in_the_jars_of_the_client_depend_on_no_others() {
+        String[] copied = {
+            "..core.format..", "..core.model..", "..core.operation..", "..core.protocol..", "..core.wire.."
+        };
+        noClasses()
+                .that()
+                .resideInAnyPackage(copied)
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.concord..").and(resideOutsideOfPackages(copied)))
+                .check(CORE);
+    }
+
+    @Test
     void the_core_reads_no_clock() {
         noClasses().should().callMethod(System.class, "currentTimeMillis").check(CORE);
         noClasses().should().callMethod(System.class, "nanoTime").check(CORE);
@@ -117,6 +132,7 @@ class ArchitectureTest {
                             "..core.state..",
                             "..core.command..",
                             "..core.operation..",
+                            "..core.history..",
                             "..core.access..",
                             "..core.token..",
                             "..core.model..",

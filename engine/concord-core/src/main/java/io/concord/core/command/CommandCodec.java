@@ -87,9 +87,9 @@ public final class CommandCodec {
      */
     public static Command decode(byte[] bytes, int offset, int length, FormatVersions known) {
         var in = new ByteReader(FORMAT, bytes, offset, length);
-        in.version(known, Format.COMMAND);
+        int version = in.version(known, Format.COMMAND);
         try {
-            Command command = readTagged(in);
+            Command command = readTagged(in, version);
             in.expectEnd();
             return command;
         } catch (InvalidValueException e) {
@@ -97,30 +97,30 @@ public final class CommandCodec {
         }
     }
 
-    private static Command readTagged(ByteReader in) {
+    private static Command readTagged(ByteReader in, int version) {
         int tag = in.u8();
         return switch (tag) {
-            case WRITE -> readWrite(in);
+            case WRITE -> readWrite(in, version);
             case TICK -> new Command.Tick(in.i64());
             case TICK_WITH_SHARE -> new Command.Tick(in.i64(), OptionalLong.of(in.i64()));
-            case BATCH -> readBatch(in);
+            case BATCH -> readBatch(in, version);
             default -> throw FormatException.unknownTag(FORMAT, tag);
         };
     }
 
     /** Reads the writes of a batch. The list grows as they arrive, so that a false count does not reserve memory. */
-    private static Command readBatch(ByteReader in) {
+    private static Command readBatch(ByteReader in, int version) {
         var writes = new ArrayList<Command.Write>();
         for (int left = in.u16(); left > 0; left--) {
-            writes.add(readWrite(in));
+            writes.add(readWrite(in, version));
         }
         return new Command.Batch(writes);
     }
 
-    private static Command.Write readWrite(ByteReader in) {
+    private static Command.Write readWrite(ByteReader in, int version) {
         var author = EntryFormat.readAuthor(in);
         int flags = in.u8();
-        if (flags > (TOKEN | LEASE_PERMISSIONS | REASON)) {
+        if (flags > (TOKEN | LEASE_PERMISSIONS | (version >= FIRST_VERSION_WITH_REASON ? REASON : 0))) {
             throw FormatException.unknownTag(FORMAT, flags);
         }
         var token = (flags & TOKEN) == 0 ? Optional.<Token>empty() : Optional.of(TokenFormat.read(in));

@@ -34,6 +34,9 @@ public final class CommandLevel {
      * @param levels the level of each operation: {@link #of(Operation)}, except in tests that simulate a later release
      */
     public static int of(Command command, ToIntFunction<Operation> levels) {
+        if (command instanceof Command.Tick tick && tick.historyBytesMax().isPresent()) {
+            return FormatLevel.HISTORY;
+        }
         return writes(command)
                 .map(Command.Write::operation)
                 .flatMap(CommandLevel::withSteps)

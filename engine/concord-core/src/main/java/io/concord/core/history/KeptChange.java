@@ -18,7 +18,7 @@ import java.util.Optional;
 public record KeptChange(
         EntryName name, Stamp stamp, ChangeKind kind, Optional<Entry> before, Point since, long leftMillis) {
     public KeptChange {
-        if (leftMillis < 0 || (leftMillis != Lifetime.NEVER && leftMillis > 2 * Limits.TTL_MILLIS_MAX)) {
+        if (leftMillis < 0 || (leftMillis != Lifetime.NEVER && leftMillis > Limits.TTL_MILLIS_MAX)) {
             throw new InvalidValueException("a kept change has the invalid time to live " + leftMillis + " ms");
         }
         if (before.filter(entry -> !entry.key().equals(name.key())).isPresent()) {

@@ -9,4 +9,9 @@ public record StoredPolicy(HistoryPolicy policy, Point horizon) {
     public Scope scope() {
         return policy.scope();
     }
+
+    /** Returns this policy with a horizon that is at or after a point. */
+    public StoredPolicy notBefore(Point point) {
+        return new StoredPolicy(policy, horizon.orLater(point));
+    }
 }

@@ -73,7 +73,10 @@ public final class Limits {
     public static final int REASON_BYTES_MAX = 1024;
     public static final int HISTORY_POLICIES_MAX = 256;
 
-    /** Maximum number of changes that the history keeps of one commit. After a larger one, the policies concerned begin anew. */
+    /** Maximum number of changes in the history. It bounds the time of a command that drops or reschedules all of them. */
+    public static final int HISTORY_CHANGES_MAX = 250_000;
+
+    /** Maximum number of changes that the history keeps of one commit. The keys of a larger one lose their history. */
     public static final int HISTORY_COMMIT_CHANGES_MAX = 50_000;
 
     /** Maximum number of entries that one undo, import, copy or move changes. A moved entry counts twice. */

@@ -3,7 +3,6 @@ package io.concord.core.state;
 import io.concord.core.access.StoredRule;
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
-import io.concord.core.history.Point;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Precondition;
 import io.concord.core.operation.Outcome;
@@ -116,32 +115,25 @@ final class AdministrationApplier implements Administration.Handler<Outcome> {
             return new Refusal.QuotaExceeded(
                     draft.revisionBefore(), Refusal.Quota.HISTORY_POLICIES, Limits.HISTORY_POLICIES_MAX);
         }
-        return changeHistory(existed, retention -> retention.put(put.policy(), now()));
+        return changeHistory(existed, retention -> retention.put(put.policy(), draft.now()));
     }
 
     @Override
     public Outcome deleteHistoryPolicy(Administration.DeleteHistoryPolicy delete) {
         return draft.history().policies().has(delete.prefix())
-                ? changeHistory(true, retention -> retention.delete(delete.prefix(), now()))
+                ? changeHistory(true, retention -> retention.delete(delete.prefix(), draft.now()))
                 : new AdministrationOutcome.HistoryChanged(draft.revision(), false, 0);
     }
 
     @Override
     public Outcome purgeHistory(Administration.PurgeHistory purge) {
-        int versions = draft.before().past().versions(purge.at()).size();
-        draft.purge(purge.at());
-        return new AdministrationOutcome.HistoryChanged(draft.revision(), versions > 0, Math.max(0, versions - 1));
+        boolean existed =
+                draft.get(purge.at()) != null || !draft.history().of(purge.at()).isEmpty();
+        return new AdministrationOutcome.HistoryChanged(draft.revision(), existed, draft.purge(purge.at()));
     }
 
     private Outcome changeHistory(boolean existed, Consumer<Retention> change) {
-        draft.changeHistory(change);
-        long dropped =
-                draft.before().past().size() - draft.history().newestFirst().size();
-        return new AdministrationOutcome.HistoryChanged(draft.revision(), existed, dropped);
-    }
-
-    private Point now() {
-        return new Point(draft.revisionBefore(), draft.moment().writtenMillis());
+        return new AdministrationOutcome.HistoryChanged(draft.revision(), existed, draft.changeHistory(change));
     }
 
     @Override

@@ -114,7 +114,8 @@ sealed interface Change {
                     .takeWhile(key -> scope.contains(new EntryName(namespace, key))));
         }
 
-        private Iterator<ChangeEvent> eventsOf(PersistentMap<Key, Entry> part) {
+        /** Returns the events of a part of the removed entries. */
+        Iterator<ChangeEvent> eventsOf(PersistentMap<Key, Entry> part) {
             var entries = part.iterator();
             return new Iterator<>() {
                 @Override

@@ -80,8 +80,7 @@ final class CommandApplier implements Command.Handler<Transition> {
 
     @Override
     public Transition tick(Command.Tick tick) {
-        var draft =
-                new Draft(before, new Draft.Moment(timeMillis, Author.CONCORD, clockMillis, LeasePermissions.OWN, ""));
+        var draft = new Draft(before, new Moment(timeMillis, Author.CONCORD, clockMillis, LeasePermissions.OWN, ""));
         long reached = new Expiration(draft).passTo(timeMillis);
         draft.changeHistory(retention -> {
             tick.historyBytesMax().ifPresent(retention::limit);
@@ -118,9 +117,9 @@ final class CommandApplier implements Command.Handler<Transition> {
                 : null;
     }
 
-    private Draft.Moment momentOf(Command.Write write) {
+    private Moment momentOf(Command.Write write) {
         var origin = write.origin();
-        return new Draft.Moment(timeMillis, origin.author(), write.timeMillis(), origin.leases(), origin.reason());
+        return new Moment(timeMillis, origin.author(), write.timeMillis(), origin.leases(), origin.reason());
     }
 
     private Transition finished(Draft draft, RequestMemory requests, long reachedMillis, Outcome outcome) {

@@ -1,7 +1,7 @@
 package io.concord.core.state;
 
 import io.concord.core.access.Rules;
-import io.concord.core.command.LeasePermissions;
+import io.concord.core.history.Point;
 import io.concord.core.model.Author;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.Entry;
@@ -43,26 +43,6 @@ final class Draft {
     private record Found(
             EntryName at, Contents contents, @Nullable Entry entry) {}
 
-    /**
-     * The time and the author of a command.
-     *
-     * @param timeMillis in the cluster's time
-     * @param writtenMillis when the command was first requested, since the epoch
-     * @param leasePermissions what the author may do with leases
-     * @param reason given by the author; empty for none
-     */
-    record Moment(
-            long timeMillis, Author author, long writtenMillis, LeasePermissions leasePermissions, String reason) {
-        /**
-         * Returns the deadline of a lifetime that begins now. The times in the log are whole milliseconds, so the difference of
-         * two of them may exceed the real time between them by almost 1 ms. The deadline is therefore 1 ms later, and nothing
-         * expires early.
-         */
-        long deadlineAfter(long ttlMillis) {
-            return timeMillis + ttlMillis + 1;
-        }
-    }
-
     Draft(KeyspaceView before, Moment moment) {
         this.before = before;
         this.moment = moment;
@@ -86,17 +66,23 @@ final class Draft {
         return history;
     }
 
-    /** Makes no commit, because no entry changes. */
-    void changeHistory(Consumer<Retention> change) {
+    /** Returns the number of versions that the change has trimmed. Makes no commit, because no entry changes. */
+    long changeHistory(Consumer<Retention> change) {
         var retention = new Retention(history);
         change.accept(retention);
         history = retention.finish();
+        return retention.trimmed();
     }
 
-    /** Drops the old values of an entry from the history and from the recent commits. */
-    void purge(EntryName name) {
-        changeHistory(retention -> retention.trim(name, 1));
+    /** Drops the old values of an entry from the history and from the recent commits. Returns the number of dropped versions. */
+    long purge(EntryName name) {
         recentCommits = recentCommits.without(name);
+        return changeHistory(retention -> retention.purge(name));
+    }
+
+    /** Returns a point that no earlier commit is after, although the clocks of nodes differ. */
+    Point now() {
+        return new Point(revision(), Math.max(before.clockMillis(), moment.writtenMillis()));
     }
 
     Moment moment() {
@@ -156,17 +142,19 @@ final class Draft {
     void restore(PendingRestore restore) {
         contents = restore.contents();
         leases = restore.leases();
-        history = restore.historyAfter(history);
+        history = restore.historyAfter(history, now().millis());
         recentCommits = RecentCommits.startingAt(bounds(), restore.head().revision() + 1);
         restored = restore;
     }
 
-    /** Removes entries that have expired during a restore. Only the history gets events, because no client has seen the entries. */
+    /** Removes entries that have expired during a restore. No client has seen them, so only a restored history learns of it. */
     void forget(Namespace namespace, PersistentMap<Key, Entry> removed) {
         contents = contents.with(namespace, space(namespace).without(removed));
-        List<Change> expired = List.of(new Change.ManyRemoved(namespace, removed, 0, revision(), Removal.EXPIRED));
-        var commit = new Commit(revision(), Author.CONCORD, moment.writtenMillis(), expired);
-        history = Recording.of(history, commit, moment, contents);
+        if (restored != null && restored.history().isStarted()) {
+            var expired = new Change.ManyRemoved(namespace, removed, 0, revision(), Removal.EXPIRED);
+            var commit = new Commit(revision(), Author.CONCORD, moment.writtenMillis(), List.of(expired));
+            history = Recording.of(history, commit, moment, contents);
+        }
     }
 
     Tokens tokens() {

@@ -3,52 +3,35 @@ package io.concord.core.state;
 import io.concord.core.command.Edit;
 import io.concord.core.command.Edited;
 import io.concord.core.format.Utf8;
-import io.concord.core.history.ChangeKind;
 import io.concord.core.history.Difference;
 import io.concord.core.history.KeptChange;
 import io.concord.core.history.Point;
 import io.concord.core.history.Scope;
-import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
-import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Limits;
-import io.concord.core.model.Namespace;
-import io.concord.core.model.Tags;
-import io.concord.core.model.Value;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.concord.core.state.EditPlan.Content;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/** Applies one edit to a draft: plans what each entry becomes, and then writes the plan. After a refusal the draft must be discarded. */
+/** Applies one edit to a draft: plans what each entry becomes, and writes the plan. After a refusal the draft must be discarded. */
 final class EditApplier implements Edit.Handler<Outcome> {
     private final Draft draft;
     private final KeyspaceView before;
     private final Past past;
     private final Lifetimes lifetimes;
-
-    /** The entries to write; empty for one to delete. */
-    private final TreeMap<EntryName, Optional<Content>> plan = new TreeMap<>();
-
-    private final List<Difference> differences = new ArrayList<>();
-
-    private record Content(Value value, Tags tags, Lifetime lifetime) {
-        static Content of(Entry entry) {
-            return new Content(entry.value(), entry.tags(), entry.lifetime());
-        }
-    }
+    private final EditPlan plan;
 
     EditApplier(Draft draft) {
         this.draft = draft;
         this.before = draft.before();
         this.past = before.past();
         this.lifetimes = new Lifetimes(draft);
+        this.plan = new EditPlan(draft);
     }
 
     /** Tries an edit on a draft that the caller discards. */
@@ -56,11 +39,11 @@ final class EditApplier implements Edit.Handler<Outcome> {
         var applier = new EditApplier(draft);
         var outcome = edit.accept(applier);
         if (outcome instanceof Edited done) {
-            applier.differences.sort(Comparator.comparing(Difference::name));
+
             return new Preview(
                     new Edited(
                             draft.revisionBefore(), done.created(), done.updated(), done.deleted(), done.unchanged()),
-                    List.copyOf(applier.differences));
+                    applier.plan.differences());
         }
         return new Preview(outcome, List.of());
     }
@@ -71,13 +54,13 @@ final class EditApplier implements Edit.Handler<Outcome> {
         if (newest.isPresent() && newest.get().revision() > undo.unchangedSince()) {
             return changed(newest.get());
         }
-        return takeBack(undo.at(), newest).map(Outcome.class::cast).orElseGet(this::write);
+        return takeBack(undo.at(), newest).map(Outcome.class::cast).orElseGet(plan::write);
     }
 
     @Override
     public Outcome undoCommit(Edit.UndoCommit undo) {
         if (undo.names().size() > Limits.EDIT_CHANGES_MAX) {
-            return tooMany();
+            return plan.tooMany();
         }
         for (var name : undo.names()) {
             var refusal = takeBack(name, past.change(name, undo.revision()));
@@ -85,7 +68,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
                 return refusal.get();
             }
         }
-        return write();
+        return plan.write();
     }
 
     /** Plans to take back one change, or returns why that is refused. */
@@ -118,7 +101,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
             Past.firstAfter(ofKey.getValue(), undo.point())
                     .ifPresent(change -> plan.put(change.name(), replacedBy(change)));
         }
-        return write();
+        return plan.write();
     }
 
     /** Returns the entry before a change, with the time to live that it had left. Empty if it has expired, or its lease has ended. */
@@ -131,8 +114,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
                         entry.value(),
                         entry.tags(),
                         entry.lifetime().hasDeadline()
-                                ? Lifetime.until(draft.moment()
-                                        .deadlineAfter(Math.min(change.leftMillis(), Limits.TTL_MILLIS_MAX)))
+                                ? Lifetime.until(draft.moment().deadlineAfter(change.leftMillis()))
                                 : entry.lifetime()));
     }
 
@@ -140,13 +122,13 @@ final class EditApplier implements Edit.Handler<Outcome> {
     public Outcome importEntries(Edit.Import entries) {
         var namespace = entries.namespace();
         if (before.namespace(namespace).isEmpty()) {
-            return missing(namespace);
+            return plan.missing(namespace);
         }
         if (entries.prune().isPresent()) {
             var present =
                     before.range(namespace, KeyRange.prefix(entries.prune().get()));
             if (present.count() > entries.items().size() + Limits.EDIT_CHANGES_MAX) {
-                return tooMany();
+                return plan.tooMany();
             }
             present.forEach(entry -> plan.put(new EntryName(namespace, entry.key()), Optional.empty()));
         }
@@ -156,19 +138,19 @@ final class EditApplier implements Edit.Handler<Outcome> {
                     lifetimes.of(item.expiry(), namespace, before.get(name).orElse(null));
             plan.put(name, Optional.of(new Content(item.value(), item.tags(), lifetime)));
         }
-        return write();
+        return plan.write();
     }
 
     @Override
     public Outcome copy(Edit.Copy copy) {
         for (var namespace : List.of(copy.from().namespace(), copy.to().namespace())) {
             if (before.namespace(namespace).isEmpty()) {
-                return missing(namespace);
+                return plan.missing(namespace);
             }
         }
         var originals = before.range(copy.from().namespace(), copy.from().keys());
         if (originals.count() > Limits.EDIT_CHANGES_MAX) {
-            return tooMany();
+            return plan.tooMany();
         }
         if (copy.move()) {
             originals.forEach(entry -> plan.put(new EntryName(copy.from().namespace(), entry.key()), Optional.empty()));
@@ -185,7 +167,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
                     Optional.of(entry),
                     before.get(copy.to().namespace(), new Key(key)));
             if (!copy.overwrite()
-                    && !plan.containsKey(target.name())
+                    && !plan.has(target.name())
                     && target.after().isPresent()
                     && target.changesContent()) {
                 return past.refusal(
@@ -195,57 +177,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
             }
             plan.put(target.name(), Optional.of(Content.of(entry)));
         }
-        return write();
-    }
-
-    /** Writes the plan. Deletions come first, so that they make room in a full namespace. */
-    private Outcome write() {
-        int planned = (int) plan.values().stream().filter(Optional::isPresent).count();
-        plan.entrySet()
-                .removeIf(one -> one.getValue().equals(before.get(one.getKey()).map(Content::of)));
-        if (plan.size() > Limits.EDIT_CHANGES_MAX) {
-            return tooMany();
-        }
-        if (plan.values().stream()
-                        .flatMap(Optional::stream)
-                        .mapToLong(content -> content.value().size())
-                        .sum()
-                > Limits.EDIT_BYTES_MAX) {
-            return new Refusal.QuotaExceeded(before.revision(), Refusal.Quota.EDIT_BYTES, Limits.EDIT_BYTES_MAX);
-        }
-        plan.forEach((name, content) -> {
-            if (content.isEmpty()) {
-                draft.delete(name.namespace(), before.get(name).orElseThrow());
-                differences.add(new Difference(name, before.get(name), Optional.empty()));
-            }
-        });
-        for (var one : plan.entrySet()) {
-            var refusal = one.getValue().flatMap(content -> put(one.getKey(), content));
-            if (refusal.isPresent()) {
-                return refusal.get();
-            }
-        }
-        int created = count(ChangeKind.CREATED);
-        int updated = count(ChangeKind.UPDATED);
-        return new Edited(draft.revision(), created, updated, count(ChangeKind.DELETED), planned - created - updated);
-    }
-
-    private Optional<Refusal> put(EntryName name, Content content) {
-        if (draft.contents().space(name.namespace()) == null) {
-            return Optional.of(missing(name.namespace()));
-        }
-        long lease = content.lifetime().leaseId();
-        var refusal = Optional.ofNullable(lease == 0 ? null : lifetimes.refusal(Expiry.withLease(lease)))
-                .or(() -> Optional.ofNullable(StepApplier.quotaRefusal(draft, name, content.value(), content.tags())));
-        if (refusal.isEmpty()) {
-            var entry = draft.put(name, content.value(), content.tags(), content.lifetime());
-            differences.add(new Difference(name, before.get(name), Optional.of(entry)));
-        }
-        return refusal;
-    }
-
-    private int count(ChangeKind kind) {
-        return (int) differences.stream().filter(one -> one.kind() == kind).count();
+        return plan.write();
     }
 
     private Refusal changed(KeptChange change) {
@@ -253,13 +185,5 @@ final class EditApplier implements Edit.Handler<Outcome> {
                 Refusal.Obstacle.CHANGED,
                 Scope.of(change.name()),
                 change.stamp().point());
-    }
-
-    private Refusal missing(Namespace namespace) {
-        return new Refusal.NamespaceMissing(before.revision(), namespace);
-    }
-
-    private Refusal tooMany() {
-        return new Refusal.QuotaExceeded(before.revision(), Refusal.Quota.EDIT_CHANGES, Limits.EDIT_CHANGES_MAX);
     }
 }

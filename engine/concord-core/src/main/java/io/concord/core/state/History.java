@@ -6,7 +6,6 @@ import io.concord.core.history.Point;
 import io.concord.core.history.Scope;
 import io.concord.core.model.EntryName;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 
@@ -38,10 +37,6 @@ record History(
 
     /** The place of a change in an index: by a number, then by name, then by revision. */
     record Position(long number, EntryName name, long revision) implements Comparable<Position> {
-        private static final Comparator<Position> ORDER = Comparator.comparingLong(Position::number)
-                .thenComparing(Position::name)
-                .thenComparingLong(Position::revision);
-
         /** Returns the place in {@link History#newestFirst}. */
         static Position of(long revision, EntryName name) {
             return new Position(-revision, name, revision);
@@ -49,7 +44,11 @@ record History(
 
         @Override
         public int compareTo(Position other) {
-            return ORDER.compare(this, other);
+            int order = Long.compare(number, other.number);
+            if (order == 0) {
+                order = name.compareTo(other.name);
+            }
+            return order == 0 ? Long.compare(revision, other.revision) : order;
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /** Answers questions about earlier states of a view, from its history. */
 public final class Past {
@@ -64,11 +65,24 @@ public final class Past {
     public List<Version> versions(EntryName name) {
         var versions = new ArrayList<Version>();
         var changes = history.of(name);
-        var oldest = changes.isEmpty() ? view.get(name) : changes.first().before();
-        oldest.ifPresent(entry -> versions.add(Version.of(name, entry)));
-        changes.forEach(change -> versions.add(version(change.getValue())));
+        KeptChange writer = null;
+        for (var change : changes) {
+            add(versions, name, writer, change.getValue().before());
+            writer = change.getValue();
+        }
+        add(versions, name, writer, view.get(name));
         Collections.reverse(versions);
         return versions;
+    }
+
+    /** @param writer the change that has written the version; null if the history does not have it */
+    private static void add(
+            List<Version> versions, EntryName name, @Nullable KeptChange writer, Optional<Entry> entry) {
+        if (writer == null) {
+            entry.ifPresent(oldest -> versions.add(Version.of(name, oldest)));
+        } else {
+            versions.add(Version.of(writer, entry));
+        }
     }
 
     /** Returns the changes of all keys up to a revision: the newest first, and those of one commit by name. */

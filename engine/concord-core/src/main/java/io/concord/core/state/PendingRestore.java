@@ -15,7 +15,7 @@ import io.concord.core.history.StoredPolicy;
  * @param deadlineMillis when the restore is abandoned unless another part arrives, in the cluster's time
  * @param sequence the number of the next part
  * @param tally the totals of the records that have arrived
- * @param writtenMillis the latest time at which one of the entries was written
+ * @param writtenMillis the latest time at which one of the entries or kept changes was written
  * @param leaseIds the new id of each lease by its id in the backup
  * @param rules the access rules of the backup. They get the revision of the restore, which no rules had before, so that every
  *     write that was authorised by older rules is authorised again
@@ -77,7 +77,7 @@ record PendingRestore(
     }
 
     /** Returns the history after the restore. A backup without one leaves the store its policies, which begin anew. */
-    History historyAfter(History present) {
+    History historyAfter(History present, long nowMillis) {
         if (!history.isStarted() && !present.isStarted()) {
             return present;
         }
@@ -87,7 +87,10 @@ record PendingRestore(
         var retention = new Retention(
                 history.isStarted()
                         ? history
-                        : History.of(policies, new Point(head.revision(), writtenMillis), present.bytesMax()));
+                        : History.of(
+                                policies,
+                                new Point(head.revision(), Math.max(nowMillis, writtenMillis)),
+                                present.bytesMax()));
         retention.limit(present.bytesMax());
         return retention.finish();
     }

@@ -6,20 +6,21 @@ import io.concord.core.model.CodePointOrder;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Namespace;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The history policies of the store, by ascending namespace and prefix. Immutable. */
 record Policies(List<StoredPolicy> ascending) {
-    private static final Comparator<StoredPolicy> ORDER = Comparator.comparing(
+    static final Comparator<StoredPolicy> ORDER = Comparator.comparing(
                     (StoredPolicy stored) -> stored.scope().namespace())
             .thenComparing(stored -> stored.scope().text(), CodePointOrder::compare);
 
     static final Policies NONE = new Policies(List.of());
 
     Policies {
-        ascending = ascending.stream().sorted(ORDER).toList();
+        ascending = List.copyOf(ascending);
     }
 
     /** Returns the policy with the longest prefix that this key or prefix begins with; null if there is none. */
@@ -57,8 +58,13 @@ record Policies(List<StoredPolicy> ascending) {
 
     /** Adds a policy, or replaces the one with the same prefix. */
     Policies with(StoredPolicy stored) {
-        var all = new ArrayList<>(without(stored.scope()).ascending);
-        all.add(stored);
+        var all = new ArrayList<>(ascending);
+        int found = Collections.binarySearch(all, stored, ORDER);
+        if (found < 0) {
+            all.add(-found - 1, stored);
+        } else {
+            all.set(found, stored);
+        }
         return new Policies(all);
     }
 

@@ -8,16 +8,20 @@ import io.concord.core.history.StoredPolicy;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
+import io.concord.core.model.Key;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Limits;
-import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the changes of one commit to the history. A key that the commit has changed twice gets one change. */
 final class Recording {
     private final History before;
     private final TreeMap<EntryName, Touched> touched = new TreeMap<>();
+    private final TreeSet<StoredPolicy> concerned = new TreeSet<>(Policies.ORDER);
     private long keptEvents;
 
     /** @param before the entry before the first event of its key */
@@ -32,7 +36,7 @@ final class Recording {
      *
      * @param after the contents after the commit
      */
-    static History of(History before, Commit commit, Draft.Moment moment, Contents after) {
+    static History of(History before, Commit commit, Moment moment, Contents after) {
         // Most commits change no key with a policy, and must not pay for the history.
         for (var change : commit.changes()) {
             if (mayBeKept(change, before.policies())) {
@@ -49,17 +53,12 @@ final class Recording {
                         != null;
     }
 
-    private History with(Commit commit, Draft.Moment moment, Contents after) {
-        var concerned = new ArrayList<StoredPolicy>();
-        for (var stored : before.policies().ascending()) {
-            if (stored.policy().keeps() && collect(commit, stored)) {
-                concerned.add(stored);
-            }
-        }
+    private History with(Commit commit, Moment moment, Contents after) {
+        commit.changes().forEach(this::collect);
         var point = new Point(commit.revision(), commit.writtenMillis());
         var retention = new Retention(before);
         if (keptEvents > Limits.HISTORY_COMMIT_CHANGES_MAX) {
-            concerned.forEach(stored -> retention.forget(stored, point));
+            retention.skip(point, concerned, newest -> hasChanged(newest, after.get(newest.name()), commit));
             return retention.finish();
         }
         touched.entrySet().removeIf(one -> one.getValue().before().isEmpty() && after.get(one.getKey()) == null);
@@ -69,30 +68,65 @@ final class Recording {
         return retention.finish();
     }
 
-    /** Collects the events of a policy, up to the limit. Returns whether there are any. */
-    private boolean collect(Commit commit, StoredPolicy stored) {
-        boolean found = false;
-        for (var change : commit.changes()) {
-            var events = change.events(stored.scope());
-            while (events.hasNext() && !(found && keptEvents > Limits.HISTORY_COMMIT_CHANGES_MAX)) {
-                var event = events.next();
-                var name = new EntryName(event.namespace(), event.key());
-                if (stored.equals(before.policies().keeping(name))) {
-                    found = true;
-                    keptEvents++;
-                    touched.putIfAbsent(name, new Touched(event.replaced(), event instanceof ChangeEvent.EntryExpired));
+    private static boolean hasChanged(KeptChange newest, @Nullable Entry after, Commit commit) {
+        return after == null ? !newest.kind().removes() : after.revision() == commit.revision();
+    }
+
+    private void collect(Change change) {
+        if (change instanceof Change.ManyRemoved many) {
+            for (var stored : before.policies().ascending()) {
+                if (stored.policy().keeps() && stored.scope().namespace().equals(many.namespace())) {
+                    var part = partOf(stored, many.removed());
+                    collect(stored, part.size(), many.eventsOf(part));
                 }
             }
+        } else if (change instanceof Change.Single single) {
+            var stored = before.policies()
+                    .keeping(single.event().namespace(), single.event().key().text());
+            if (stored != null) {
+                collect(stored, 1, single.events());
+            }
         }
-        return found;
+    }
+
+    /** Counts the events of a policy. Reads them only up to the limit, because there may be millions. */
+    private void collect(StoredPolicy stored, int count, Iterator<ChangeEvent> events) {
+        keptEvents += count;
+        if (count > 0) {
+            concerned.add(stored);
+        }
+        while (keptEvents <= Limits.HISTORY_COMMIT_CHANGES_MAX && events.hasNext()) {
+            var event = events.next();
+            touched.putIfAbsent(
+                    new EntryName(event.namespace(), event.key()),
+                    new Touched(event.replaced(), event instanceof ChangeEvent.EntryExpired));
+        }
+    }
+
+    /** Returns the entries below the prefix of a policy, without those of a policy with a longer prefix. */
+    private PersistentMap<Key, Entry> partOf(StoredPolicy stored, PersistentMap<Key, Entry> entries) {
+        var keys = stored.scope().keys();
+        var part = entries.dropWhile(keys::beginsAfter).takeWhile(key -> !keys.endsBefore(key));
+        if (part.isEmpty()) {
+            return part;
+        }
+        for (var inner : before.policies().within(stored.scope())) {
+            if (!inner.equals(stored)) {
+                var others = inner.scope().keys();
+                part = part.takeWhile(others::beginsAfter).followedBy(part.dropWhile(key -> !others.endsBefore(key)));
+            }
+        }
+        return part;
     }
 
     private KeptChange change(EntryName name, Touched one, Stamp stamp, boolean exists) {
         var removal = one.hasExpired() ? ChangeKind.EXPIRED : ChangeKind.DELETED;
         var write = one.before().isPresent() ? ChangeKind.UPDATED : ChangeKind.CREATED;
         var lifetime = one.before().map(Entry::lifetime).orElse(Lifetime.FOREVER);
-        long leftMillis =
-                lifetime.hasDeadline() ? Math.max(0, lifetime.deadlineMillis() - stamp.timeMillis()) : Lifetime.NEVER;
+        // The entry of a backup can have more time left than a write may request.
+        long leftMillis = lifetime.hasDeadline()
+                ? Math.max(0, Math.min(lifetime.deadlineMillis() - stamp.timeMillis(), Limits.TTL_MILLIS_MAX))
+                : Lifetime.NEVER;
         return new KeptChange(
                 name,
                 stamp,

@@ -141,6 +141,7 @@ final class RestoreStaging implements BackupRecord.Handler<Boolean> {
                 .flatMap(old -> old.lifetime().hasLease()
                         ? Optional.ofNullable(here(old.lifetime())).map(old::with)
                         : Optional.of(old));
+        writtenMillis = Math.max(writtenMillis, stamp.point().millis());
         return history != null
                 && change.revision() <= head.backupRevision()
                 && history.add(new KeptChange(
@@ -195,7 +196,7 @@ final class RestoreStaging implements BackupRecord.Handler<Boolean> {
 
     /**
      * Converts a deadline of the backup into this cluster's time. Adds 1 ms for the reason given at {@link
-     * Draft.Moment#deadlineAfter}.
+     * Moment#deadlineAfter}.
      */
     private long here(long backupDeadline) {
         var head = before.head();

@@ -7,8 +7,8 @@ import io.concord.core.history.Scope;
 import io.concord.core.history.StoredPolicy;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Limits;
-import java.util.ArrayList;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * A {@link History} that one command is changing. It keeps the history within its policies and its share of memory. Only the
@@ -25,6 +25,7 @@ final class Retention {
     private PersistentMap<History.Position, EntryName> byDeadline;
     private long bytes;
     private long bytesMax;
+    private long trimmed;
 
     Retention(History before) {
         this.isStarted = before.isStarted();
@@ -36,9 +37,9 @@ final class Retention {
         this.bytesMax = before.bytesMax();
     }
 
-    /** Returns the history, without the oldest changes that exceed its share of memory. */
+    /** Returns the history, without the oldest changes that exceed its share of memory or the limit of changes. */
     History finish() {
-        while (bytes > bytesMax) {
+        while (bytes > bytesMax || newestFirst.size() > Limits.HISTORY_CHANGES_MAX) {
             dropOldest(newestFirst.last().name());
         }
         return current();
@@ -48,6 +49,11 @@ final class Retention {
         return new History(isStarted, policies, byName, newestFirst, byDeadline, bytes, bytesMax);
     }
 
+    /** Returns the number of versions that a purge or a change of the policies has dropped. */
+    long trimmed() {
+        return trimmed;
+    }
+
     void limit(long otherBytesMax) {
         bytesMax = otherBytesMax;
     }
@@ -55,25 +61,23 @@ final class Retention {
     /** Adds the newest change of a key. Returns false if no policy keeps it, or if the key has a newer one. */
     boolean add(KeptChange change) {
         var stored = policies.keeping(change.name());
-        var changes = of(change.name());
+        var changes = current().of(change.name());
         if (stored == null || (!changes.isEmpty() && changes.last().revision() >= change.revision())) {
             return false;
         }
-        insert(change, stored.policy());
-        trim(change.name(), stored.policy().versions());
+        var policy = stored.policy();
+        index(change, policy);
+        // A value that is larger than the whole share must not push out the history of other keys.
+        int versions = History.bytesOf(change) > bytesMax ? 1 : policy.versions();
+        store(change.name(), trim(changes.put(change.revision(), change), policy, versions));
         return true;
     }
 
-    /** Drops all versions of a key except the newest ones, at least one. */
-    void trim(EntryName name, int versions) {
-        while (of(name).size() > versions) {
-            dropOldest(name);
-        }
-        var changes = of(name);
-        if (changes.size() == versions && changes.first().before().isPresent()) {
-            var policy = policyOf(name).policy();
-            remove(changes.first(), policy);
-            insert(changes.first().withoutBefore(), policy);
+    /** Drops all versions of a key except the newest one. */
+    void purge(EntryName name) {
+        var changes = byName.get(name);
+        if (changes != null) {
+            store(name, trim(changes, policyOf(name).policy(), 1));
         }
     }
 
@@ -88,14 +92,21 @@ final class Retention {
         }
     }
 
-    /** Drops all changes of a policy, whose history then begins at this point. */
-    void forget(StoredPolicy stored, Point now) {
-        for (var ofKey : current().in(stored.scope())) {
-            if (policyOf(ofKey.getKey()).scope().equals(stored.scope())) {
-                ofKey.getValue().forEach(change -> remove(change.getValue(), stored.policy()));
+    /**
+     * Skips a commit that is too large to keep. The keys that it has changed lose their history, and the horizon of their
+     * policies moves up to it.
+     *
+     * @param isOutdated whether the commit has changed a key, given the newest kept change of that key
+     */
+    void skip(Point commit, Iterable<StoredPolicy> concerned, Predicate<KeptChange> isOutdated) {
+        for (var ofKey : byName) {
+            if (isOutdated.test(ofKey.getValue().last())) {
+                store(
+                        ofKey.getKey(),
+                        trim(ofKey.getValue(), policyOf(ofKey.getKey()).policy(), 0));
             }
         }
-        policies = policies.with(new StoredPolicy(stored.policy(), now));
+        concerned.forEach(stored -> policies = policies.with(stored.notBefore(commit)));
     }
 
     /** Adds or replaces a policy. Its history begins now, unless a policy has kept that of its keys so far. */
@@ -121,60 +132,92 @@ final class Retention {
         var deleted = policies.keeping(prefix.namespace(), prefix.text());
         var rest = policies.without(prefix);
         var outer = rest.over(prefix.namespace(), prefix.text());
-        var horizon = deleted == null ? now : deleted.horizon();
-        change(
-                prefix,
-                outer == null
-                        ? rest
-                        : rest.with(
-                                new StoredPolicy(outer.policy(), outer.horizon().orLater(horizon))));
+        change(prefix, outer == null ? rest : rest.with(outer.notBefore(deleted == null ? now : deleted.horizon())));
     }
 
-    /** Takes the changes below a prefix out, and adds them again under other policies. */
+    /** Puts the keys of a prefix under other policies. */
     private void change(Scope prefix, Policies others) {
-        var moved = new ArrayList<KeptChange>();
-        current().in(prefix).forEach(ofKey -> ofKey.getValue().forEach(change -> moved.add(change.getValue())));
-        moved.forEach(change -> remove(change, policyOf(change.name()).policy()));
+        for (var ofKey : current().in(prefix)) {
+            var before = policyOf(ofKey.getKey()).policy();
+            var after = others.keeping(ofKey.getKey());
+            var rest = trim(
+                    ofKey.getValue(), before, after == null ? 0 : after.policy().versions());
+            store(ofKey.getKey(), rest);
+            if (after != null && after.policy().ageMillis() != before.ageMillis()) {
+                for (var change : rest) {
+                    unschedule(change.getValue(), before);
+                    schedule(change.getValue(), after.policy());
+                }
+            }
+        }
         policies = others;
-        moved.forEach(this::add);
+    }
+
+    /** Returns the changes of a key with only so many of its newest versions. The caller must {@link #store} them. */
+    private PersistentMap<Long, KeptChange> trim(
+            PersistentMap<Long, KeptChange> changes, HistoryPolicy policy, int versions) {
+        var rest = changes;
+        while (rest.size() > versions) {
+            unindex(rest.first(), policy);
+            rest = rest.remove(rest.first().revision());
+        }
+        if (!rest.isEmpty() && rest.size() == versions && rest.first().before().isPresent()) {
+            var oldest = rest.first().withoutBefore();
+            bytes -= History.bytesOf(rest.first());
+            index(oldest, policy);
+            rest = rest.put(oldest.revision(), oldest);
+        }
+        // The current entry is a version even without a kept change.
+        int current = changes.last().kind().removes() ? 0 : 1;
+        trimmed += versionsIn(changes) - (rest.isEmpty() ? current : versionsIn(rest));
+        return rest;
+    }
+
+    private static int versionsIn(PersistentMap<Long, KeptChange> changes) {
+        return changes.size() + (changes.first().before().isPresent() ? 1 : 0);
     }
 
     private void dropOldest(EntryName name) {
         var stored = policyOf(name);
-        var changes = of(name);
-        remove(changes.first(), stored.policy());
-        var point = changes.first().stamp().point();
-        if (changes.size() == 1 && !point.isBy(stored.horizon())) {
-            policies = policies.with(
-                    new StoredPolicy(stored.policy(), stored.horizon().orLater(point)));
+        var changes = current().of(name);
+        var oldest = changes.first();
+        unindex(oldest, stored.policy());
+        store(name, changes.remove(oldest.revision()));
+        if (changes.size() == 1 && !oldest.stamp().point().isBy(stored.horizon())) {
+            policies = policies.with(stored.notBefore(oldest.stamp().point()));
         }
     }
 
-    private void insert(KeptChange change, HistoryPolicy policy) {
-        byName = byName.put(change.name(), of(change.name()).put(change.revision(), change));
+    private void store(EntryName name, PersistentMap<Long, KeptChange> changes) {
+        byName = changes.isEmpty() ? byName.remove(name) : byName.put(name, changes);
+    }
+
+    private void index(KeptChange change, HistoryPolicy policy) {
         newestFirst = newestFirst.put(History.Position.of(change.revision(), change.name()), change);
-        if (policy.ageMillis() > 0) {
-            byDeadline = byDeadline.put(deadline(change, policy), change.name());
-        }
+        schedule(change, policy);
         bytes += History.bytesOf(change);
     }
 
-    private void remove(KeptChange change, HistoryPolicy policy) {
-        var rest = of(change.name()).remove(change.revision());
-        byName = rest.isEmpty() ? byName.remove(change.name()) : byName.put(change.name(), rest);
+    private void unindex(KeptChange change, HistoryPolicy policy) {
         newestFirst = newestFirst.remove(History.Position.of(change.revision(), change.name()));
+        unschedule(change, policy);
+        bytes -= History.bytesOf(change);
+    }
+
+    private void schedule(KeptChange change, HistoryPolicy policy) {
+        if (policy.ageMillis() > 0) {
+            byDeadline = byDeadline.put(deadline(change, policy), change.name());
+        }
+    }
+
+    private void unschedule(KeptChange change, HistoryPolicy policy) {
         if (policy.ageMillis() > 0) {
             byDeadline = byDeadline.remove(deadline(change, policy));
         }
-        bytes -= History.bytesOf(change);
     }
 
     private static History.Position deadline(KeptChange change, HistoryPolicy policy) {
         return new History.Position(change.stamp().timeMillis() + policy.ageMillis(), change.name(), change.revision());
-    }
-
-    private PersistentMap<Long, KeptChange> of(EntryName name) {
-        return current().of(name);
     }
 
     private StoredPolicy policyOf(EntryName name) {

@@ -53,6 +53,29 @@ class BackupFileTest {
     }
 
     @Test
+    void a_file_with_history_has_version_3_and_the_totals_of_one_without() throws IOException {
+        var golden = new Golden("backup-v3");
+        golden.compare(SampleBackup.file(SampleBackup.recordsWithHistory(), true));
+
+        var reader = new BackupReader(new ByteArrayInputStream(golden.bytes()));
+        var records = new ArrayList<BackupRecord>();
+        for (byte[] record = reader.next(); record != null; record = reader.next()) {
+            records.add(RecordFormat.decode(record));
+        }
+
+        assertThat(reader.hasHistory()).isTrue();
+        assertThat(records).isEqualTo(SampleBackup.recordsWithHistory());
+        assertThat(claimsOf(golden.bytes())).isEqualTo(SampleBackup.totals());
+        Corruption.flipOneBitOfEveryByte(golden.bytes(), BackupFileTest::assertRefused);
+    }
+
+    @Test
+    void a_file_of_version_2_with_history_is_refused() {
+        assertThat(refusal(SampleBackup.file(SampleBackup.recordsWithHistory(), false)))
+                .hasMessageContaining("history, which its version 2 cannot have");
+    }
+
+    @Test
     void a_file_of_version_1_can_be_read_and_has_no_rules() throws IOException {
         var reader = new BackupReader(new ByteArrayInputStream(WITHOUT_RULES.bytes()));
 
@@ -119,7 +142,7 @@ class BackupFileTest {
         byte[] newer = SampleBackup.file();
         newer[BackupWriter.MAGIC.length] = 9;
 
-        assertThat(refusal(newer)).hasMessage("backup has format version 9; this node reads 2: upgrade it");
+        assertThat(refusal(newer)).hasMessage("backup has format version 9; this node reads 3: upgrade it");
     }
 
     @Test
@@ -169,6 +192,7 @@ class BackupFileTest {
         assertOutOfOrder(rule, lease);
         assertOutOfOrder(rule, SampleBackup.records().get(1));
         assertOutOfOrder(cats, rule);
+        assertOutOfOrder(cats, SampleBackup.history().get(0));
         assertOutOfOrder(a);
         assertOutOfOrder(cats, b, a);
         assertOutOfOrder(cats, a, a);

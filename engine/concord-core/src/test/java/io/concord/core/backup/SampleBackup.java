@@ -1,6 +1,13 @@
 package io.concord.core.backup;
 
 import io.concord.core.Samples;
+import io.concord.core.history.ChangeKind;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.KeptChange;
+import io.concord.core.history.Point;
+import io.concord.core.history.Scope;
+import io.concord.core.history.Stamp;
+import io.concord.core.history.StoredPolicy;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Lifetime;
@@ -13,6 +20,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A small backup with a record of each kind. */
 public final class SampleBackup {
@@ -27,6 +36,36 @@ public final class SampleBackup {
                 3,
                 List.of(new BackupRecord.Rule(Samples.rule("others")), new BackupRecord.Rule(Samples.rule("tenants"))));
         return records;
+    }
+
+    /** Returns the records of a file of version 3. */
+    public static List<BackupRecord> recordsWithHistory() {
+        var records = new ArrayList<>(records());
+        records.addAll(5, history());
+        return records;
+    }
+
+    /** Returns two policies, and a change of each kind. */
+    public static List<BackupRecord> history() {
+        var all = new HistoryPolicy(Scope.prefix(Namespace.DEFAULT, ""), HistoryPolicy.ALL_VERSIONS, 600_000);
+        var none = new HistoryPolicy(Scope.prefix(Namespace.DEFAULT, "cache/"), 0, 0);
+        return List.of(
+                new BackupRecord.Policies(List.of(new StoredPolicy(all, point(1)), new StoredPolicy(none, point(2)))),
+                kept(2, ChangeKind.CREATED, null, Lifetime.NEVER),
+                kept(3, ChangeKind.UPDATED, Samples.entry("b", "1", 2, 2, Lifetime.until(9_000)), 6_000),
+                kept(4, ChangeKind.DELETED, Samples.entry("b", "2", 2, 3, Lifetime.ofLease(3)), Lifetime.NEVER),
+                kept(5, ChangeKind.CREATED, null, Lifetime.NEVER),
+                kept(6, ChangeKind.EXPIRED, Samples.entry("b", "3", 5, 5, Lifetime.ofLease(2)), 0));
+    }
+
+    private static BackupRecord kept(long revision, ChangeKind kind, @Nullable Entry before, long leftMillis) {
+        var stamp = new Stamp(point(revision), revision * 500, Samples.ALICE, revision == 3 ? "caf\u00e9" : "", 1);
+        return new BackupRecord.Kept(new KeptChange(
+                Samples.at("b"), stamp, kind, Optional.ofNullable(before), point(revision - 1), leftMillis));
+    }
+
+    private static Point point(long revision) {
+        return new Point(revision, HEADER.createdMillis() - 100 + revision);
     }
 
     /** Returns the records that version 1 of the format supports. */
@@ -64,10 +103,14 @@ public final class SampleBackup {
     }
 
     public static byte[] file() {
+        return file(records(), false);
+    }
+
+    static byte[] file(List<BackupRecord> records, boolean withHistory) {
         try {
             var out = new ByteArrayOutputStream();
-            var writer = BackupWriter.begin(out, HEADER);
-            for (var record : records()) {
+            var writer = withHistory ? BackupWriter.beginWithHistory(out, HEADER) : BackupWriter.begin(out, HEADER);
+            for (var record : records) {
                 writer.write(record);
             }
             writer.finish();

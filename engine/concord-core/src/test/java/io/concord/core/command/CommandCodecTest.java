@@ -9,6 +9,7 @@ import io.concord.core.Samples;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -26,7 +27,7 @@ class CommandCodecTest {
                 .map(sample -> DynamicTest.dynamicTest(sample.getKey(), () -> {
                     var golden = new Golden(sample.getKey());
 
-                    golden.compare(CommandCodec.encode(sample.getValue(), VERSION));
+                    golden.compare(CommandCodec.encode(sample.getValue(), SampleCommands.versionOf(sample.getKey())));
 
                     assertThat(CommandCodec.decode(golden.bytes())).isEqualTo(sample.getValue());
                 }));
@@ -61,7 +62,7 @@ class CommandCodecTest {
         } catch (FormatException e) {
             return;
         }
-        assertThat(CommandCodec.encode(decoded, VERSION)).isEqualTo(damaged);
+        assertThat(CommandCodec.encode(decoded, damaged[0])).isEqualTo(damaged);
     }
 
     @Test
@@ -71,7 +72,7 @@ class CommandCodecTest {
 
         assertThatThrownBy(() -> CommandCodec.decode(newer))
                 .isInstanceOf(FormatException.class)
-                .hasMessage("command has format version 9; this node reads 4: upgrade it");
+                .hasMessage("command has format version 9; this node reads 5: upgrade it");
     }
 
     @Test
@@ -81,7 +82,7 @@ class CommandCodecTest {
 
         assertThatThrownBy(() -> CommandCodec.decode(older))
                 .isInstanceOf(FormatException.class)
-                .hasMessage("command has format version 1; this node reads 4: it was written by an older release whose"
+                .hasMessage("command has format version 1; this node reads 5: it was written by an older release whose"
                         + " format is no longer supported");
     }
 
@@ -122,5 +123,23 @@ class CommandCodecTest {
         assertThatThrownBy(() -> CommandCodec.decode(empty))
                 .isInstanceOf(FormatException.class)
                 .hasMessageStartingWith("command holds an invalid value: time is -9223372036854775808 ms");
+    }
+
+    @Test
+    void version_4_leaves_the_reason_out() {
+        var with = (Command.Write) Objects.requireNonNull(SampleCommands.all().get("command-v5-reason"));
+        var without = Samples.write("r-1", with.timeMillis(), with.operation());
+
+        assertThat(CommandCodec.encode(with, 4)).isEqualTo(CommandCodec.encode(without, 4));
+    }
+
+    @Test
+    void version_5_has_the_layout_of_version_4_for_all_older_commands() {
+        SampleCommands.all().forEach((name, command) -> {
+            byte[] expected = CommandCodec.encode(command, SampleCommands.versionOf(name));
+            expected[0] = 5;
+
+            assertThat(CommandCodec.encode(command, 5)).as(name).isEqualTo(expected);
+        });
     }
 }

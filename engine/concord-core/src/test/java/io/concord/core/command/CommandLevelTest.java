@@ -34,7 +34,7 @@ class CommandLevelTest {
 
     @Test
     void an_operation_that_level_1_does_not_know_needs_a_later_level() {
-        assertThat(operations())
+        assertThat(operations().filter(operation -> !isPartWithHistory(operation)))
                 .isNotEmpty()
                 .allSatisfy(operation -> assertThat(CommandLevel.of(operation))
                         .as(
@@ -56,12 +56,26 @@ class CommandLevelTest {
                 .containsAll(OPERATIONS_OF_LEVEL_1);
     }
 
-    /** Ticks and batches need no level of their own; another type of command would. */
     @Test
-    void all_types_of_commands_belong_to_the_first_level() {
-        assertThat(tags("command", in -> CommandCodec.decode(new byte[] {4, (byte) in.u8()})))
+    void a_type_of_command_that_level_1_does_not_know_needs_a_later_level() {
+        assertThat(tags("command", in -> CommandCodec.decode(new byte[] {5, (byte) in.u8()})))
                 .as("tags of commands; give a new one a level in CommandLevel.of, and then name it here")
-                .isEqualTo(COMMANDS_OF_LEVEL_1);
+                .isEqualTo(Set.of(1, 2, 3, 4));
+        assertThat(SampleCommands.all().values()).allSatisfy(command -> {
+            if (!COMMANDS_OF_LEVEL_1.contains((int) CommandCodec.encode(command, 5)[1])) {
+                assertThat(CommandLevel.of(command, CommandLevel::of)).isEqualTo(FormatLevel.HISTORY);
+            }
+        });
+    }
+
+    @Test
+    void a_part_of_a_restore_needs_level_2_if_it_has_history() {
+        assertThat(CommandLevel.of(write("command-v5-restore-part-history").operation()))
+                .isEqualTo(FormatLevel.HISTORY);
+    }
+
+    private static boolean isPartWithHistory(Operation operation) {
+        return operation.equals(write("command-v5-restore-part-history").operation());
     }
 
     @Test

@@ -53,7 +53,13 @@ final class SampleCommands {
         samples.addNamespacesAndLeases();
         samples.addTokens();
         samples.addOthers();
+        samples.commands.putAll(SampleHistoryCommands.all());
         return samples.commands;
+    }
+
+    /** Returns the version of the format that the name of a golden file states. */
+    static int versionOf(String name) {
+        return Integer.parseInt(name.split("-", -1)[1].substring(1));
     }
 
     private void addPuts() {

@@ -36,6 +36,7 @@ final class SampleReplies {
         samples.addOthers();
         samples.addRefusals();
         samples.addQuotas();
+        samples.addHistory();
         return samples.replies;
     }
 
@@ -119,6 +120,16 @@ final class SampleReplies {
         add("token-exists", new AdministrationRefusal.TokenExists(9, new TokenId("a1")));
         add("signing-key-changed", new AdministrationRefusal.SigningKeyChanged(9, Optional.of(new TokenId("k1"))));
         add("signing-key-absent", new AdministrationRefusal.SigningKeyChanged(9, Optional.empty()));
+    }
+
+    private void addHistory() {
+        add("history-changed", new AdministrationOutcome.HistoryChanged(9, true, 1L << 33));
+        add("edited", new Edited(9, 1, 2, 3, 4));
+        for (var obstacle : Refusal.Obstacle.values()) {
+            add(
+                    "edit-refused-" + obstacle.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    new Refusal.EditRefused(9, obstacle, Samples.CONFIG, "users/\u00e9", 7, 1_767_225_600_000L));
+        }
     }
 
     private void addQuotas() {

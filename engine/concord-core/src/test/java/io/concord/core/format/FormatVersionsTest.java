@@ -10,14 +10,23 @@ import org.junit.jupiter.api.Test;
 
 class FormatVersionsTest {
     /** Frozen: never change a level in this list; add a new one at the end. */
-    private static final List<Map<Format, Integer>> LEVELS = List.of(Map.of(
-            Format.COMMAND, 4,
-            Format.REPLY, 2,
-            Format.SNAPSHOT, 4,
-            Format.SNAPSHOT_FILE, 2,
-            Format.LOG_SEGMENT, 2,
-            Format.RAFT_MESSAGE, 2,
-            Format.PEER_MESSAGE, 1));
+    private static final List<Map<Format, Integer>> LEVELS = List.of(
+            Map.of(
+                    Format.COMMAND, 4,
+                    Format.REPLY, 2,
+                    Format.SNAPSHOT, 4,
+                    Format.SNAPSHOT_FILE, 2,
+                    Format.LOG_SEGMENT, 2,
+                    Format.RAFT_MESSAGE, 2,
+                    Format.PEER_MESSAGE, 1),
+            Map.of(
+                    Format.COMMAND, 5,
+                    Format.REPLY, 2,
+                    Format.SNAPSHOT, 5,
+                    Format.SNAPSHOT_FILE, 2,
+                    Format.LOG_SEGMENT, 2,
+                    Format.RAFT_MESSAGE, 2,
+                    Format.PEER_MESSAGE, 1));
 
     private static final FormatVersions TWO_LEVELS =
             new FormatVersions(List.of(LEVELS.get(0), with(LEVELS.get(0), Format.SNAPSHOT, 9)));

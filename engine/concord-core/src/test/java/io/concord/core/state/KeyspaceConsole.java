@@ -1,8 +1,10 @@
 package io.concord.core.state;
 
 import io.concord.core.command.Command;
+import io.concord.core.command.Edit;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.RequestId;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Runs lines such as {@code put key=greeting value=hello id=r1 by=alice if=absent} on a keyspace. {@code time=} is the cluster's
@@ -23,7 +26,8 @@ import java.util.Optional;
  * first=} the time of the first attempt (default: the entry's time), and {@code deadline=} the deadline of a write. The lines of
  * a {@code batch} are writes. {@code token=} and {@code issued=} describe the caller's token, {@code rules=} is the revision of
  * the access rules that allowed the write (default: the newest), and {@code of-others} and {@code granted-max=} are the rights to
- * leases. A {@link ViewConsole} answers the lines that only read.
+ * leases. A {@link ViewConsole} answers the lines that only read. The store has format level 1 until {@code upgrade}; see {@link
+ * HistoryConsole} for the lines after it.
  */
 final class KeyspaceConsole {
     private Bounds bounds = Bounds.STANDARD;
@@ -48,10 +52,17 @@ final class KeyspaceConsole {
             case "new" -> open(head);
             case "restore" -> restore();
             case "backup" -> backups.take(keyspace.view(), head);
-            case "tick" -> apply(head, new Command.Tick(head.number("at", 0)));
+            case "tick" -> apply(head, tick(head));
+            case "upgrade" -> upgrade();
+            case "dry-run" ->
+                new HistoryConsole(keyspace.view()).preview((Edit)
+                        HistoryConsole.operation(head.shifted(), lines).orElseThrow());
             case "batch" -> apply(head, batch(head, lines));
             case "expect" -> new ViewConsole(keyspace.view()).evaluate(OperationWords.parse(head.shifted(), lines));
             default -> {
+                if (HistoryConsole.answers(head.verb())) {
+                    yield new HistoryConsole(keyspace.view()).run(head);
+                }
                 var view = new ViewConsole(keyspace.view());
                 yield view.knows(head.verb()) ? view.run(head) : apply(head, write(head, lines));
             }
@@ -69,6 +80,16 @@ final class KeyspaceConsole {
         return "empty";
     }
 
+    private String upgrade() {
+        keyspace.reach(FormatLevel.HISTORY);
+        return "level " + FormatLevel.HISTORY;
+    }
+
+    private static Command tick(Arguments head) {
+        var share = head.has("share") ? OptionalLong.of(head.number("share", 0)) : OptionalLong.empty();
+        return new Command.Tick(head.number("at", 0), share);
+    }
+
     private Command batch(Arguments head, List<Arguments> lines) {
         timeMillis = head.number("time", timeMillis);
         var writes = new ArrayList<Command.Write>();
@@ -78,7 +99,9 @@ final class KeyspaceConsole {
 
     private Command.Write write(Arguments head, List<Arguments> lines) {
         timeMillis = head.number("time", timeMillis);
-        Operation operation = backups.knows(head.verb()) ? backups.operation(head) : OperationWords.parse(head, lines);
+        Operation operation = backups.knows(head.verb())
+                ? backups.operation(head)
+                : HistoryConsole.operation(head, lines).orElseGet(() -> OperationWords.parse(head, lines));
         return new Command.Write(origin(head), head.number("deadline", Command.Write.NO_DEADLINE), operation);
     }
 
@@ -88,8 +111,15 @@ final class KeyspaceConsole {
         long firstMillis = head.number("first", timeMillis);
         var leases = new LeasePermissions(
                 head.says("of-others"), (int) head.number("granted-max", LeasePermissions.UNLIMITED));
-        return new Origin(author, token(head), new RequestId(id), head.number("at", 1000), firstMillis, leases)
-                .by(head.number("rules", keyspace.view().rules().revision()));
+        return new Origin(
+                author,
+                token(head),
+                new RequestId(id),
+                head.number("at", 1000),
+                firstMillis,
+                leases,
+                head.number("rules", keyspace.view().rules().revision()),
+                head.text("reason", ""));
     }
 
     private static Optional<Token> token(Arguments head) {

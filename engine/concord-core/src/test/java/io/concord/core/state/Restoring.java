@@ -8,6 +8,7 @@ import io.concord.core.backup.BackupReader;
 import io.concord.core.backup.BackupRecord;
 import io.concord.core.backup.RecordFormat;
 import io.concord.core.command.Administration;
+import io.concord.core.command.Command;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Refusal;
@@ -44,6 +45,7 @@ final class Restoring {
         }
         var keyspace = new Keyspace();
         keyspace.reach(FormatLevel.HISTORY);
+        keyspace.apply(0, new Command.Tick(view.clockMillis()));
         apply(keyspace, new Administration.BeginRestore(view.revision(), view.timeMillis(), false));
         for (int from = 0; from < records.size(); from += recordsInPart) {
             List<BackupRecord> part = records.subList(from, Math.min(records.size(), from + recordsInPart));

@@ -115,7 +115,7 @@ final class Shown {
         return brief(key.toString());
     }
 
-    private static String text(Entry entry) {
+    static String text(Entry entry) {
         return brief(Escaped.text(new String(entry.value().toByteArray(), StandardCharsets.UTF_8)));
     }
 

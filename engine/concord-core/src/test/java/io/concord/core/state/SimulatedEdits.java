@@ -37,9 +37,9 @@ record SimulatedEdits(Random random, SimulatedOperations operations) {
         };
     }
 
-    /** Returns mostly no new share of memory, or else one for a few changes or less than one. */
+    /** Returns mostly no new share of memory, or else one between a single small change and all changes. */
     OptionalLong share() {
-        return random.nextInt(5) == 0 ? OptionalLong.of(700 + (1L << random.nextInt(18))) : OptionalLong.empty();
+        return random.nextInt(6) == 0 ? OptionalLong.of(700 + (16L << random.nextInt(24))) : OptionalLong.empty();
     }
 
     private Operation policy(Scope prefix) {
@@ -86,7 +86,11 @@ record SimulatedEdits(Random random, SimulatedOperations operations) {
     }
 
     Scope scope(KeyspaceView view) {
-        return random.nextBoolean() ? prefix() : Scope.of(name(view));
+        return switch (random.nextInt(4)) {
+            case 0 -> prefix();
+            case 1 -> policyPrefix(view);
+            default -> Scope.of(name(view));
+        };
     }
 
     Point point(KeyspaceView view) {
@@ -109,7 +113,7 @@ record SimulatedEdits(Random random, SimulatedOperations operations) {
     }
 
     private long revision(KeyspaceView view) {
-        return Math.max(0, view.revision() - random.nextInt(1 + random.nextInt(20)));
+        return Math.max(0, view.revision() - random.nextInt(2 + random.nextInt(12)));
     }
 
     private long unchangedSince(KeyspaceView view) {

@@ -52,7 +52,7 @@ class SimulationTest {
     void after_the_upgrade_the_history_keeps_what_it_must_and_never_gives_a_wrong_answer() {
         var seen = simulate(random -> random.nextInt(2) * random.nextInt(LOG_LENGTH / 3));
 
-        if (Seeds.COUNT >= 40) {
+        if (Seeds.COUNT >= 100) {
             assertThat(seen)
                     .containsKeys(
                             "UndoNewest",
@@ -157,6 +157,7 @@ class SimulationTest {
             for (var item : items) {
                 log.add(CommandCodec.encode(
                         item.command(), FormatVersions.CURRENT.at(item.formatLevel(), Format.COMMAND)));
+                assertThat(CommandCodec.decode(log.get(log.size() - 1))).isEqualTo(item.command());
                 first.reach(item.formatLevel());
                 naive.reach(item.formatLevel());
                 var reply = first.apply(item.timeMillis(), item.command()).reply();

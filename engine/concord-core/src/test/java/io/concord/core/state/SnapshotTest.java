@@ -12,7 +12,10 @@ import io.concord.core.backup.SampleBackup;
 import io.concord.core.command.Administration;
 import io.concord.core.command.Command;
 import io.concord.core.command.Origin;
+import io.concord.core.format.Format;
 import io.concord.core.format.FormatException;
+import io.concord.core.format.FormatLevel;
+import io.concord.core.format.FormatVersions;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -221,7 +224,7 @@ class SnapshotTest {
 
     @org.junit.jupiter.api.Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"snapshot-v4", "snapshot-v4-restoring", "snapshot-v4-restoring-rules"})
+    @ValueSource(strings = {"snapshot-v4", "snapshot-v4-restoring", "snapshot-v4-restoring-rules", "snapshot-v5"})
     void every_flipped_bit_is_detected(String golden) throws IOException {
         Corruption.flipEveryBit(new Golden(golden).bytes(), SnapshotTest::assertRefused);
     }
@@ -238,7 +241,7 @@ class SnapshotTest {
         byte[] newer = GOLDEN.bytes();
         newer[SnapshotFormat.MAGIC.length] = 9;
 
-        assertThat(refusal(newer)).hasMessage("snapshot has format version 9; this node reads 4: upgrade it");
+        assertThat(refusal(newer)).hasMessage("snapshot has format version 9; this node reads 5: upgrade it");
     }
 
     @Test
@@ -247,7 +250,7 @@ class SnapshotTest {
         older[SnapshotFormat.MAGIC.length] = 1;
 
         assertThat(refusal(older))
-                .hasMessage("snapshot has format version 1; this node reads 4: it was written by an older release whose"
+                .hasMessage("snapshot has format version 1; this node reads 5: it was written by an older release whose"
                         + " format is no longer supported");
     }
 
@@ -305,7 +308,7 @@ class SnapshotTest {
 
     private static byte[] snapshot(Keyspace keyspace) throws IOException {
         var out = new ByteArrayOutputStream();
-        keyspace.view().writeTo(out);
+        keyspace.view().writeTo(out, FormatVersions.CURRENT.at(FormatLevel.FIRST, Format.SNAPSHOT));
         return out.toByteArray();
     }
 
