@@ -1,11 +1,13 @@
 package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.protocol.Headers;
 import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,25 @@ class MemoryGuardIT {
         assertThat(node.delete("big-0").statusCode()).isEqualTo(204);
         var cleared = node.send("DELETE", "/v1/kv?prefix=", null);
         assertThat(Client.header(cleared, Headers.DELETED)).isEqualTo(Integer.toString(stored - 1));
+    }
+
+    @Test
+    void a_full_history_drops_its_oldest_versions_and_writes_go_on() throws IOException {
+        await().atMost(Duration.ofSeconds(30)).until(() -> historyNumber("bytesMax") == STORE_BYTES_MAX / 5);
+
+        for (var i = 0; i < 2 * STORE_BYTES_MAX / VALUE.length(); i++) {
+            assertThat(node.put("config/big", VALUE + i).statusCode()).isIn(201, 204);
+        }
+
+        assertThat(historyNumber("changes")).isEqualTo(3);
+        assertThat(node.status().getJsonNumber("memoryBytes").longValue()).isGreaterThan(historyNumber("bytes"));
+        assertThat(node.post("/v1/undo?key=config/big").statusCode()).isEqualTo(200);
+    }
+
+    private long historyNumber(String name) throws IOException {
+        return Client.json(node.send("GET", "/v1/history/policies", null))
+                .getJsonNumber(name)
+                .longValue();
     }
 
     /** Puts entries until one is refused; returns how many were accepted. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,9 @@ final class RaftCluster implements Cluster, Quorum {
 
     /** The minimum time without progress that counts as a standstill: a disk that needs so long for a write counts as hanging. */
     private static final Duration STANDSTILL_MIN = Duration.ofSeconds(5);
+
+    /** The part of the memory limit that the history may use. */
+    private static final int HISTORY_PERCENT = 20;
 
     private final NodeConfig config;
     private final Supplier<ReplicaStatus> replica;
@@ -190,7 +194,7 @@ final class RaftCluster implements Cluster, Quorum {
                 view.entryCount(),
                 view.bytes(),
                 view.memoryBytes(),
-                ownMemoryBytesMax(),
+                ownMemoryBytesMax(view.memoryBytes()),
                 ManagementFactory.getRuntimeMXBean().getUptime(),
                 version,
                 checkpoint.index(),
@@ -207,7 +211,31 @@ final class RaftCluster implements Cluster, Quorum {
         return reports.values().stream()
                 .filter(Received::isFresh)
                 .mapToLong(received -> received.report().memoryBytesMax())
-                .reduce(ownMemoryBytesMax(), Math::min);
+                .reduce(ownMemoryBytesMax(keyspace.view().memoryBytes()), Math::min);
+    }
+
+    /**
+     * Returns the memory that the history may use, or nothing if the state has that number already. The smallest member decides.
+     * A member that is above its limit only keeps the share from growing: a full disk lowers its limit, and must not cost history.
+     */
+    OptionalLong newHistoryShare() {
+        long present = keyspace.view().past().bytesMax();
+        long share = reports.values().stream()
+                .filter(Received::isFresh)
+                .map(Received::report)
+                .mapToLong(report -> report.memoryBytes() >= report.memoryBytesMax()
+                        ? present
+                        : historyShareOf(report.memoryBytesMax()))
+                .reduce(historyShareOf(configuredMemoryBytesMax()), Math::min);
+        return share == present ? OptionalLong.empty() : OptionalLong.of(share);
+    }
+
+    private static long historyShareOf(long memoryBytesMax) {
+        return Math.max(1, memoryBytesMax / 100 * HISTORY_PERCENT);
+    }
+
+    private long configuredMemoryBytesMax() {
+        return config.limits().memoryBytesMax(Runtime.getRuntime().maxMemory());
     }
 
     /**
@@ -215,9 +243,8 @@ final class RaftCluster implements Cluster, Quorum {
      * more of the log, that is less than the state uses now. So all members refuse writes that add data, before they run out of
      * space one after the other, and while a snapshot fits again after a few deletions.
      */
-    private long ownMemoryBytesMax() {
-        var most = config.limits().memoryBytesMax(Runtime.getRuntime().maxMemory());
-        var state = keyspace.view().memoryBytes();
+    private long ownMemoryBytesMax(long state) {
+        var most = configuredMemoryBytesMax();
         return replica.get().snapshotFailed() && freeBytes.getAsLong() < state + LOG_BYTES_LEFT_MIN
                 ? Math.min(most, Math.max(0, state - 1))
                 : most;

@@ -198,12 +198,7 @@ public final class RaftNode implements AutoCloseable {
         new PeriodicJobs(threads.timers()).every(PauseWatch.BEAT_MILLIS, "pauses", pauses::beat);
         threads.periodicJobs().every(REPORT_MILLIS, "report", this::report);
         threads.periodicJobs().every(REPORT_MILLIS, "quorum", new QuorumWatch(config.nodeId(), cluster, events)::look);
-        long memoryBytesMax =
-                config.limits().memoryBytesMax(Runtime.getRuntime().maxMemory());
-        var ticker = new Ticker(
-                member::status,
-                log::appendOwn,
-                () -> Ticker.tick(clock, keyspace.view().past(), memoryBytesMax));
+        var ticker = new Ticker(member::status, log::appendOwn, clock, cluster::newHistoryShare);
         threads.periodicJobs().every(Ticker.INTERVAL_MILLIS, "tick", ticker::consider);
         var checkpoints =
                 new Checkpoints(member::status, () -> keyspace.view().revision(), System::nanoTime, this::checkpoint);

@@ -2,8 +2,8 @@ package io.concord.server.raft.node;
 
 import io.concord.core.command.Command;
 import io.concord.core.command.Ticked;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.operation.Reply;
-import io.concord.core.state.Past;
 import io.concord.raft.replica.ReplicaStatus;
 import io.concord.server.service.Deadline;
 import java.time.Clock;
@@ -22,35 +22,24 @@ final class Ticker {
     /** The time between two ticks. While there is a leader, an entry outlives its deadline by this at most. */
     static final long INTERVAL_MILLIS = 500;
 
-    /** The part of the memory limit that the history may use. */
-    private static final int HISTORY_PERCENT = 20;
-
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Supplier<ReplicaStatus> status;
     private final BiFunction<Command, Deadline, CompletableFuture<Reply>> append;
-    private final Supplier<Command.Tick> ticks;
+    private final Clock clock;
+    private final Supplier<OptionalLong> newHistoryShare;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
+    /** @param newHistoryShare returns the memory that the history may use, if the state has another number */
     Ticker(
             Supplier<ReplicaStatus> status,
             BiFunction<Command, Deadline, CompletableFuture<Reply>> append,
-            Supplier<Command.Tick> ticks) {
+            Clock clock,
+            Supplier<OptionalLong> newHistoryShare) {
         this.status = status;
         this.append = append;
-        this.ticks = ticks;
-    }
-
-    /**
-     * Returns the next tick. It sets the history's share of memory if the state has another one.
-     *
-     * @param memoryBytesMax this member's own limit. The cluster's limit falls while a disk is full, and that must not cost history.
-     */
-    static Command.Tick tick(Clock clock, Past past, long memoryBytesMax) {
-        long share = Math.max(1, memoryBytesMax / 100 * HISTORY_PERCENT);
-        return new Command.Tick(
-                clock.millis(),
-                past.isKept() && past.bytesMax() != share ? OptionalLong.of(share) : OptionalLong.empty());
+        this.clock = clock;
+        this.newHistoryShare = newHistoryShare;
     }
 
     /** Writes ticks until everything that is due has expired. */
@@ -68,12 +57,18 @@ final class Ticker {
     /** Writes a tick if this node leads and no other tick is under way. Called periodically. */
     void consider() {
         if (status.get().leads() && underWay.compareAndSet(false, true)) {
-            append.apply(ticks.get(), Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> {
+            append.apply(tick(), Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> {
                 underWay.set(false);
                 if (failure == null && hasMore(reply)) {
                     consider();
                 }
             });
         }
+    }
+
+    /** Ticks bypass the {@code LevelGate}, so the level is checked here. */
+    private Command.Tick tick() {
+        boolean hasHistory = status.get().formatLevel() >= FormatLevel.HISTORY;
+        return new Command.Tick(clock.millis(), hasHistory ? newHistoryShare.get() : OptionalLong.empty());
     }
 }

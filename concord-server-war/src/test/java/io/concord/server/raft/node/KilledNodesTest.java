@@ -58,6 +58,27 @@ class KilledNodesTest {
     }
 
     @Test
+    @Tag("long")
+    void all_nodes_have_each_acknowledged_write_once_in_their_history_after_the_leader_is_killed() throws IOException {
+        var leader = cluster.leader();
+        try (var writes = new AcknowledgedWrites(cluster, "config/killed", cluster.ids())) {
+            writes.awaitMore();
+            cluster.kill(List.of(leader));
+            writes.awaitMore();
+            cluster.start(leader);
+            var acknowledged = writes.finish();
+            assertThat(cluster.lost(acknowledged)).isEmpty();
+
+            for (var id : cluster.ids()) {
+                assertThat(cluster.node(id).ask("history").join().split(" ", -1))
+                        .as("the changed keys in the history of %s", id)
+                        .containsAll(acknowledged.keySet())
+                        .doesNotHaveDuplicates();
+            }
+        }
+    }
+
+    @Test
     void no_acknowledged_write_is_lost_in_a_rolling_restart_under_load() throws IOException {
         for (var id : cluster.ids()) {
             try (var writes = new AcknowledgedWrites(cluster, "rolling-" + id, cluster.ids())) {

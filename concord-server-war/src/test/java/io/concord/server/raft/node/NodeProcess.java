@@ -106,6 +106,8 @@ final class NodeProcess {
             case "get" ->
                 node.log().linearizableView(Deadline.in(TIMEOUT)).thenApply(view -> value(view, command.get(1)));
             case "copy" -> CompletableFuture.completedFuture(entries(node.log().localView()));
+            case "history" ->
+                CompletableFuture.completedFuture(changedKeys(node.log().localView()));
             case "leader" ->
                 CompletableFuture.completedFuture(
                         node.cluster().status().leader().orElse(""));
@@ -127,6 +129,13 @@ final class NodeProcess {
     private static String entries(KeyspaceView view) {
         return StreamSupport.stream(view.range(Namespace.DEFAULT, KeyRange.ALL).spliterator(), false)
                 .map(entry -> entry.key().text() + "=" + value(entry))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String changedKeys(KeyspaceView view) {
+        return view.past()
+                .changesUpTo(view.revision())
+                .map(change -> change.name().key().text())
                 .collect(Collectors.joining(" "));
     }
 

@@ -2,6 +2,8 @@ package io.concord.server.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.core.command.Command;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.consensus.Membership;
 import io.concord.raft.replica.ReplicaStatus;
@@ -62,6 +64,31 @@ class RaftClusterTest {
 
         freeBytes = 100 << 20;
         assertThat(cluster.memoryBytesMax()).isGreaterThan(size);
+    }
+
+    /** With the leader's own limit, the history alone could fill a smaller member, and no deletion would help. */
+    @Test
+    void the_history_may_use_a_fifth_of_the_limit_of_the_smallest_member() {
+        keyspace.reach(FormatLevel.HISTORY);
+        assertThat(cluster.newHistoryShare()).hasValue(cluster.memoryBytesMax() / 100 * 20);
+
+        cluster.received(memoryReport(400, 1_000));
+        assertThat(cluster.newHistoryShare()).hasValue(200);
+
+        keyspace.apply(1, new Command.Tick(1, cluster.newHistoryShare()));
+        assertThat(cluster.newHistoryShare()).isEmpty();
+    }
+
+    @Test
+    void a_full_disk_does_not_change_the_share_of_the_history() {
+        keyspace.reach(FormatLevel.HISTORY);
+        keyspace.apply(1, new Command.Tick(1, cluster.newHistoryShare()));
+
+        snapshotFailed = true;
+        leading = leading(true);
+        cluster.received(memoryReport(400, 399));
+
+        assertThat(cluster.newHistoryShare()).isEmpty();
     }
 
     @Test
@@ -162,6 +189,10 @@ class RaftClusterTest {
                 .filter(member -> member.id().equals("n2"))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static MemberReport memoryReport(long bytes, long bytesMax) {
+        return new MemberReport("n2", "follower", "n1", 1, 9, 9, 9, 0, 0, 0, bytes, bytesMax, 1, "test", 0, "");
     }
 
     private static MemberReport report(String role, long applied) {

@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,7 @@ class TickerTest {
     private final List<Command> ticks = new ArrayList<>();
     private final List<CompletableFuture<Reply>> answers = new ArrayList<>();
     private ReplicaStatus.Role role = ReplicaStatus.Role.LEADER;
+    private int formatLevel = 1;
     private final Ticker ticker = new Ticker(
             this::status,
             (command, deadline) -> {
@@ -30,7 +32,8 @@ class TickerTest {
                 answers.add(new CompletableFuture<>());
                 return answers.get(answers.size() - 1);
             },
-            () -> new Command.Tick(CLOCK.millis()));
+            CLOCK,
+            () -> OptionalLong.of(5_000));
 
     @Test
     void only_a_leader_ticks() {
@@ -67,8 +70,33 @@ class TickerTest {
         assertThat(ticks).hasSize(2);
     }
 
+    @Test
+    void a_tick_sets_the_share_of_the_history_only_when_all_members_can_read_it() {
+        ticker.consider();
+        answers.get(0).complete(new Reply(new Ticked(1, false), false));
+
+        formatLevel = 2;
+        ticker.consider();
+
+        assertThat(ticks).containsExactly(new Command.Tick(7), new Command.Tick(7, OptionalLong.of(5_000)));
+    }
+
     private ReplicaStatus status() {
         return new ReplicaStatus(
-                role, "n1", 1, true, 1, 1, 1, 1, true, 0, Membership.founding(List.of("n1")), 1, Map.of(), false, null);
+                role,
+                "n1",
+                1,
+                true,
+                1,
+                1,
+                1,
+                1,
+                true,
+                0,
+                Membership.founding(List.of("n1")),
+                formatLevel,
+                Map.of(),
+                false,
+                null);
     }
 }

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Two releases for tests. The newer one has a second format level, which introduces the touch operation and a new version of
- * every format. The older one cannot read them.
+ * Two releases for tests. The older one reads only level 1. The newer one imitates a level 2 that changes more than the real one:
+ * besides commands and snapshots, it has a new version of every other format, and it introduces the touch operation.
  */
 public final class Releases {
     private static final Map<Format, Integer> FIRST = FormatVersions.CURRENT.versionsAt(FormatLevel.FIRST);
