@@ -33,16 +33,16 @@ public final class BackupCommand extends CommandGroup {
             exitCodeList = {"0:all backups are intact", "1:failed", "2:wrong usage", "3:at least one backup is damaged"
             })
     static final class Verify extends ResultCommand {
-        @Parameters(arity = "1..*", paramLabel = "FILE", description = "Backup files.")
+        @Parameters(arity = "1..*", paramLabel = "FILE", description = "Backup files, or - for standard input.")
         private List<Path> files = List.of();
 
         @Override
         public Integer call() {
             int exitCode = ExitCodes.OK;
             for (var path : files) {
-                var file = new BackupFile(path);
+                var file = new BackupFile(input(path));
                 try (var progress =
-                        new Progress(terminal(), "verify", path.toFile().length())) {
+                        new Progress(terminal(), "verify", file.input().size())) {
                     show(file.json(file.verify(progress)).build());
                 } catch (CommandFailure e) {
                     if (files.size() == 1) {
@@ -63,6 +63,7 @@ public final class BackupCommand extends CommandGroup {
 
         @Override
         public Integer call() {
+            BackupDirectory.refuseDash("--dir", directory);
             var backups = new BackupDirectory(directory)
                     .list().stream().map(ListAll::json).toList();
             return show(
@@ -80,6 +81,7 @@ public final class BackupCommand extends CommandGroup {
                     .add("revision", header.revision())
                     .add("entries", contents.totals().entries())
                     .add("rules", contents.totals().rules())
+                    .add("history", contents.hasHistory())
                     .add("cluster", header.cluster())
                     .add("clusterId", header.clusterId())
                     .build();

@@ -1,5 +1,6 @@
 package io.concord.cli.backup;
 
+import io.concord.cli.console.InputFile;
 import io.concord.cli.console.Progress;
 import io.concord.cli.remote.RemoteCommand;
 import jakarta.json.Json;
@@ -74,6 +75,10 @@ final class BackupCreateCommand extends RemoteCommand {
 
     private void requireSense() {
         var file = target.file;
+        if (InputFile.isDash(file != null ? file : Objects.requireNonNull(target.directory))) {
+            throw usage(
+                    "a backup cannot go to standard output or a pipe, because it is checked on disk before it counts; name a file");
+        }
         // Symbolic links are not followed, because the backup would replace the link itself.
         if (file != null
                 && Files.exists(file, LinkOption.NOFOLLOW_LINKS)

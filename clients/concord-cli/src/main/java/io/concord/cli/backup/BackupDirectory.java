@@ -1,6 +1,7 @@
 package io.concord.cli.backup;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.InputFile;
 import io.concord.core.backup.BackupHeader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,12 +44,24 @@ record BackupDirectory(Path path) {
                 + ".backup";
     }
 
+    /**
+     * Refuses {@code -} as the name of a directory, because users mean a pipe by it.
+     *
+     * @param argument the name of the option or operand
+     */
+    static void refuseDash(String argument, Path directory) {
+        if (InputFile.isDash(directory)) {
+            throw CommandFailure.usage(
+                    argument + " needs a directory, and - is no directory. A directory of that name is ./-");
+        }
+    }
+
     /** Returns the backups, newest first. */
     List<Item> list() {
         try (var files = Files.list(path)) {
             var items = new ArrayList<Item>();
             for (var file : files.toList()) {
-                if (NAME.matcher(String.valueOf(file.getFileName())).matches()) {
+                if (NAME.matcher(String.valueOf(file.getFileName())).matches() && Files.isRegularFile(file)) {
                     items.add(item(file));
                 }
             }

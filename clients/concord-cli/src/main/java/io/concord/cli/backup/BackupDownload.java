@@ -2,6 +2,8 @@ package io.concord.cli.backup;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.remote.RemoteCluster;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import java.io.IOException;
@@ -11,17 +13,29 @@ import java.nio.channels.FileChannel;
 import java.util.function.LongConsumer;
 
 /**
- * A backup that a cluster sends.
+ * A backup that a cluster sends, with its history if it keeps one.
  *
  * @param progress receives the number of bytes so far
  */
 record BackupDownload(RemoteCluster cluster, LongConsumer progress) implements NewBackup.Content {
     private static final int BUFFER_BYTES = 256 * 1024;
 
-    /** Copies the backup from the first node that sends all of it. If the connection breaks, starts again with the next node. */
     @Override
     public void writeTo(FileChannel file) throws IOException {
         var request = Request.get(Routes.CLUSTER_BACKUP);
+        try {
+            copy(request.with(QueryParameters.HISTORY, true), file);
+        } catch (CommandFailure e) {
+            if (!e.is(ErrorCode.INVALID_REQUEST)) {
+                throw e;
+            }
+            // A release without history refuses the parameter. A cluster with such a member keeps no history.
+            copy(request, file);
+        }
+    }
+
+    /** Copies the backup from the first node that sends all of it. If the connection breaks, starts again with the next node. */
+    private void copy(Request request, FileChannel file) throws IOException {
         var response = cluster.open(request);
         for (int left = cluster.access().endpoints().size(); !isCopied(response.body(), file); left--) {
             if (left == 0) {

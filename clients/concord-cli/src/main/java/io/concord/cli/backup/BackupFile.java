@@ -2,6 +2,7 @@ package io.concord.cli.backup;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.cli.console.InputFile;
 import io.concord.core.backup.BackupHeader;
 import io.concord.core.backup.BackupReader;
 import io.concord.core.backup.BackupTotals;
@@ -15,15 +16,24 @@ import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
-/** A backup on disk. */
-record BackupFile(Path path) {
+/** A backup on disk, or in a pipe. */
+record BackupFile(InputFile input) {
+    BackupFile(Path path) {
+        this(InputFile.of(path));
+    }
+
     /** The contents and the size of a backup. */
-    record Contents(BackupHeader header, BackupTotals totals, long bytes) {
+    record Contents(BackupHeader header, BackupTotals totals, long bytes, boolean hasHistory) {
         Instant created() {
             return Instant.ofEpochMilli(header.createdMillis());
         }
+    }
+
+    Path path() {
+        return input.path();
     }
 
     /**
@@ -33,10 +43,11 @@ record BackupFile(Path path) {
      * @throws CommandFailure if the file is damaged, truncated or missing
      */
     Contents verify(LongConsumer progress) {
-        try (var in = open(progress)) {
+        var bytes = new AtomicLong();
+        try (var in = open(progress.andThen(bytes::set))) {
             var reader = new BackupReader(in);
             var totals = reader.totals();
-            return new Contents(reader.header(), totals, Files.size(path));
+            return new Contents(reader.header(), totals, bytes.get(), reader.hasHistory());
         } catch (FormatException e) {
             throw damaged(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -50,11 +61,11 @@ record BackupFile(Path path) {
      * @throws CommandFailure if the file is not a backup, or is truncated
      */
     Contents summary() {
-        try (var channel = Files.newByteChannel(path)) {
+        try (var channel = Files.newByteChannel(path())) {
             var reader = new BackupReader(Channels.newInputStream(channel));
             channel.position(Math.max(0, channel.size() - reader.endBytes()));
             byte[] end = Channels.newInputStream(channel).readNBytes(reader.endBytes());
-            return new Contents(reader.header(), reader.claimsOf(end), channel.size());
+            return new Contents(reader.header(), reader.claimsOf(end), channel.size(), reader.hasHistory());
         } catch (FormatException e) {
             throw damaged(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -64,16 +75,24 @@ record BackupFile(Path path) {
 
     CommandFailure damaged(String what) {
         return new CommandFailure(
-                ExitCodes.CHECK_FAILED, path + ": " + what + ". Do not restore this file; use another backup");
+                ExitCodes.CHECK_FAILED, input.name() + ": " + what + ". Do not restore this file; use another backup");
     }
 
     CommandFailure unreadable(IOException e) {
-        return CommandFailure.unreadable("the backup", path, e);
+        return input.unreadable("the backup", e);
     }
 
     InputStream open(LongConsumer progress) throws IOException {
-        return new FilterInputStream(Files.newInputStream(path)) {
+        return new FilterInputStream(input.open()) {
             private long count;
+
+            @Override
+            public int read() throws IOException {
+                int read = super.read();
+                count += read < 0 ? 0 : 1;
+                progress.accept(count);
+                return read;
+            }
 
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
@@ -87,9 +106,9 @@ record BackupFile(Path path) {
 
     void delete() {
         try {
-            Files.deleteIfExists(path);
+            Files.deleteIfExists(path());
         } catch (IOException e) {
-            throw CommandFailure.local(path + " cannot be deleted (" + e.getMessage() + ")", e);
+            throw CommandFailure.local(path() + " cannot be deleted (" + e.getMessage() + ")", e);
         }
     }
 
@@ -98,7 +117,7 @@ record BackupFile(Path path) {
         var header = contents.header();
         var totals = contents.totals();
         return Json.createObjectBuilder()
-                .add("file", path.toString())
+                .add("file", path().toString())
                 .add("cluster", header.cluster())
                 .add("clusterId", header.clusterId())
                 .add("node", header.node())
@@ -110,6 +129,7 @@ record BackupFile(Path path) {
                 .add("leases", totals.leases())
                 .add("revocations", totals.revocations())
                 .add("rules", totals.rules())
+                .add("history", contents.hasHistory())
                 .add("bytes", contents.bytes())
                 .add("digest", totals.digest().toString());
     }

@@ -135,6 +135,11 @@ final class BackupRestoreCommand extends ChangeCommand {
         try (var progress = new Progress(terminal(), "restore", file.toFile().length())) {
             restored = new RestoreUpload(withLongTimeout(access().access()), new BackupFile(file)).run(force, progress);
         }
+        if (restored.getBoolean("historyLeftOut")) {
+            terminal()
+                    .warn(
+                            "the history of the backup was left out, because the cluster keeps none yet. To get it, upgrade all members, run 'concord upgrade finish', and restore again");
+        }
         show(restored);
         if (!isJson()) {
             print(aboutRules(restored));

@@ -6,6 +6,7 @@ import io.concord.core.backup.BackupReader;
 import io.concord.core.backup.BackupTotals;
 import io.concord.core.backup.RecordFormat;
 import io.concord.core.format.ByteWriter;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import jakarta.json.Json;
@@ -22,16 +23,18 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
     private static final String RECORDS = "application/octet-stream";
 
     /**
-     * Verifies and restores the backup, and returns a description of the result.
+     * Verifies and restores the backup, and returns a description of the result. A cluster that keeps no history gets everything
+     * else.
      *
      * @param force whether to replace the entries of a cluster that is not empty
      */
     JsonObject run(boolean force, LongConsumer progress) {
         var verified = file.verify(bytes -> {});
+        boolean withHistory = verified.hasHistory() && keepsHistory();
         long id = begin(verified, force);
         boolean done = false;
         try {
-            var totals = sendParts(id, progress);
+            var totals = sendParts(id, withHistory, progress);
             if (!totals.equals(verified.totals())) {
                 throw file.damaged("the file changed during the restore");
             }
@@ -44,6 +47,8 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
                     .add("namespaces", totals.namespaces())
                     .add("rules", answer.getInt("rules", 0))
                     .add("rulesLeftOut", answer.getInt("rulesLeftOut", 0))
+                    .add("history", withHistory)
+                    .add("historyLeftOut", verified.hasHistory() && !withHistory)
                     .add("digest", answer.getString("digest", ""))
                     .build();
             done = true;
@@ -57,6 +62,19 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
         }
     }
 
+    /** Returns false for a cluster whose upgrade is not finished, and for a release without history. */
+    private boolean keepsHistory() {
+        try {
+            cluster.send(Request.get(Routes.HISTORY_POLICIES));
+            return true;
+        } catch (CommandFailure e) {
+            if (e.is(ErrorCode.UPGRADE_UNFINISHED) || e.is(ErrorCode.NOT_FOUND)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     private long begin(BackupFile.Contents verified, boolean force) {
         var body = Json.createObjectBuilder()
                 .add("revision", verified.header().revision())
@@ -65,12 +83,17 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
         return number(send(Request.post(Routes.CLUSTER_RESTORE), body), "id");
     }
 
-    private BackupTotals sendParts(long id, LongConsumer progress) throws IOException {
+    private BackupTotals sendParts(long id, boolean withHistory, LongConsumer progress) throws IOException {
         try (var in = file.open(progress)) {
             var reader = new BackupReader(in);
             var part = new ByteWriter(RecordFormat.PART_BYTES_TYPICAL);
             long sequence = 0;
             for (byte[] record = reader.next(); record != null; record = reader.next()) {
+                if (reader.hasHistory()
+                        && !withHistory
+                        && RecordFormat.decode(record).isHistory()) {
+                    continue;
+                }
                 if (part.size() > 0 && part.size() + record.length > RecordFormat.PART_BYTES_TYPICAL) {
                     send(id, sequence++, part);
                     part = new ByteWriter(RecordFormat.PART_BYTES_TYPICAL);

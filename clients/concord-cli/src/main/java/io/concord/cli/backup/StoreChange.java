@@ -13,7 +13,7 @@ import java.util.function.Function;
 /**
  * A difference between two states of a store.
  *
- * @param kind {@code entry}, {@code namespace}, {@code rule}, {@code revocation} or {@code lease}
+ * @param kind {@code entry}, {@code namespace}, {@code rule}, {@code revocation}, {@code lease} or {@code policy}
  * @param namespace of the entry; empty for other kinds
  * @param effect {@code written} or {@code deleted}
  */
@@ -22,7 +22,7 @@ record StoreChange(String kind, String namespace, String name, String effect) {
     private static final String WRITTEN = "written";
     private static final String DELETED = "deleted";
 
-    /** Returns the differences in everything that a backup contains. */
+    /** Returns the differences in everything that a backup contains, except the versions in the history. */
     static List<StoreChange> between(KeyspaceView before, KeyspaceView after) {
         var changes = new ArrayList<StoreChange>();
         for (var space : after.namespaces()) {
@@ -45,6 +45,7 @@ record StoreChange(String kind, String namespace, String name, String effect) {
         changes.addAll(between(before, after, "rule", StoreChange::rules));
         changes.addAll(between(before, after, "revocation", StoreChange::revocations));
         changes.addAll(between(before, after, "lease", StoreChange::leases));
+        changes.addAll(between(before, after, "policy", StoreChange::policies));
         return changes;
     }
 
@@ -74,6 +75,12 @@ record StoreChange(String kind, String namespace, String name, String effect) {
     private static Map<String, ?> rules(KeyspaceView state) {
         var byName = new TreeMap<String, Object>();
         state.rules().forEach(stored -> byName.put(stored.rule().name(), stored.rule()));
+        return byName;
+    }
+
+    private static Map<String, ?> policies(KeyspaceView state) {
+        var byName = new TreeMap<String, Object>();
+        state.past().policies().forEach(stored -> byName.put(stored.scope().toString(), stored.policy()));
         return byName;
     }
 

@@ -10,12 +10,18 @@ import io.concord.core.access.KeyPattern;
 import io.concord.core.access.NamespacePattern;
 import io.concord.core.access.Rule;
 import io.concord.core.access.Verb;
+import io.concord.core.backup.BackupReader;
+import io.concord.core.backup.BackupRecord;
+import io.concord.core.backup.RecordFormat;
 import io.concord.core.command.Administration;
 import io.concord.core.command.Command;
 import io.concord.core.command.CommandCodec;
 import io.concord.core.command.Origin;
 import io.concord.core.format.Format;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.format.FormatVersions;
+import io.concord.core.history.HistoryPolicy;
+import io.concord.core.history.Scope;
 import io.concord.core.model.Author;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -28,6 +34,8 @@ import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.raft.consensus.Entry;
+import io.concord.raft.consensus.Membership;
+import io.concord.raft.consensus.MembershipCodec;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FileDisk;
 import jakarta.json.Json;
@@ -109,6 +117,32 @@ class SalvageTest {
     }
 
     @Test
+    void a_backup_has_the_history_from_the_log_entry_that_finished_the_upgrade() throws IOException {
+        try (var storage = storage()) {
+            write(storage, put("config/limit", "1"), put("config/limit", "2"));
+            assertThat(salvage().getBoolean("history")).isFalse();
+
+            var upgraded = MembershipCodec.encode(
+                    new Membership(null, List.of(new Membership.Voter("n1", null)), FormatLevel.HISTORY));
+            storage.append(List.of(new Entry(++lastIndex, 1, 1_000 + lastIndex, Entry.Kind.MEMBERSHIP, upgraded)));
+            write(storage, put("config/limit", "3"));
+            storage.committed(lastIndex);
+            write(
+                    storage,
+                    new Administration.PutHistoryPolicy(
+                            new HistoryPolicy(Scope.prefix(Namespace.DEFAULT, "prices/"), 5, 0)));
+        }
+
+        var salvaged = salvage();
+
+        assertThat(salvaged.getBoolean("history")).isTrue();
+        assertThat(keptRevisions(Path.of(salvaged.getString("file")))).containsExactly(3L);
+        assertThat(salvaged.getJsonArray("undecided").getValuesAs(JsonObject.class))
+                .extracting(change -> change.getString("kind") + " " + change.getString("name"))
+                .containsExactly("policy prefix 'prices/'");
+    }
+
+    @Test
     void undecided_changes_can_be_left_out() throws IOException {
         try (var storage = storage()) {
             write(storage, put("alice", "1"), put("bob", "2"), put("carol", "3"));
@@ -154,6 +188,19 @@ class SalvageTest {
 
         assertThat(concord(directory.resolve("node"))).isEqualTo(3);
         assertThat(err.toString()).contains(segment).contains("damaged");
+    }
+
+    private static List<Long> keptRevisions(Path backup) throws IOException {
+        var revisions = new ArrayList<Long>();
+        try (var in = Files.newInputStream(backup)) {
+            var reader = new BackupReader(in);
+            for (byte[] record = reader.next(); record != null; record = reader.next()) {
+                if (RecordFormat.decode(record) instanceof BackupRecord.Kept kept) {
+                    revisions.add(kept.change().revision());
+                }
+            }
+        }
+        return revisions;
     }
 
     private Path data() {
