@@ -91,7 +91,8 @@ final class PropertiesText {
                             line, "the line has no '='; it is read as the property " + FileMistake.quoted(name));
                 }
                 if (value.length() > 1 && value.startsWith("\"") && value.indexOf('"', 1) == value.length() - 1) {
-                    properties.warn(line, "the quotes are a part of the value of " + FileMistake.quoted(name) + ", as in Java");
+                    properties.warn(
+                            line, "the quotes are a part of the value of " + FileMistake.quoted(name) + ", as in Java");
                 }
                 properties.add(line, name, value);
             }
