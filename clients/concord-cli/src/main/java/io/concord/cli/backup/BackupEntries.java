@@ -20,12 +20,12 @@ import java.util.function.LongConsumer;
 record BackupEntries(BackupFile file, String namespace, String prefix) implements EntrySource {
     @Override
     public String name() {
-        return file.path().toString();
+        return file.input().name();
     }
 
     @Override
     public long size() {
-        return file.path().toFile().length();
+        return file.input().size();
     }
 
     @Override

@@ -63,7 +63,7 @@ final class BackupRestoreCommand extends ChangeCommand {
 
     /** The backup to restore, or {@code --abort}. */
     static final class Target {
-        @Parameters(arity = "0..1", paramLabel = "FILE", description = "Backup file.")
+        @Parameters(arity = "0..1", paramLabel = "FILE", description = "Backup file, or - for standard input.")
         private @Nullable Path file;
 
         @Option(names = "--abort", description = "Cancel the running restore, even if another client started it.")
@@ -101,7 +101,7 @@ final class BackupRestoreCommand extends ChangeCommand {
             throw usage("--prefix is empty; to restore all entries of a namespace, give --namespace too");
         }
         try (var input = input(target.file).repeatable()) {
-            var entries = new BackupEntries(new BackupFile(input.path()), namespace.name(), start);
+            var entries = new BackupEntries(new BackupFile(input), namespace.name(), start);
             part.run(
                     new ImportOptions.Subject(entries, namespace.name(), start),
                     withLongTimeout(access().access()),
@@ -132,8 +132,8 @@ final class BackupRestoreCommand extends ChangeCommand {
 
     private int restore(Path file) {
         JsonObject restored;
-        try (var progress = new Progress(terminal(), "restore", file.toFile().length())) {
-            restored = new RestoreUpload(withLongTimeout(access().access()), new BackupFile(file)).run(force, progress);
+        try (var input = input(file).repeatable(); var progress = new Progress(terminal(), "restore", input.size())) {
+            restored = new RestoreUpload(withLongTimeout(access().access()), new BackupFile(input)).run(force, progress);
         }
         if (restored.getBoolean("historyLeftOut")) {
             terminal()

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /** Where an export writes its entries. A file or a directory appears only with {@link #finish}. */
 interface Export extends Closeable {
-    /** @throws FileMistake if the format cannot hold the entry */
+    /** Adds an entry with its name below the prefix. Throws {@link FileMistake} if the format cannot hold it. */
     void add(String name, FileEntry entry) throws IOException;
 
     /** Completes the export. Without this call, closing removes what was written. */
