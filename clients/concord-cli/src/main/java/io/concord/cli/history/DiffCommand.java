@@ -1,14 +1,97 @@
 package io.concord.cli.history;
 
+import io.concord.cli.console.Differences;
+import io.concord.cli.console.ExitCodes;
+import io.concord.cli.remote.OldServer;
 import io.concord.cli.remote.RemoteCommand;
+import io.concord.cli.store.NamespaceOption;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.Routes;
+import io.concord.transport.Request;
+import jakarta.json.JsonObject;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-@Command(name = "diff")
+/** {@code concord diff}: prints each page of differences when it arrives. */
+@Command(
+        name = "diff",
+        description = {
+            "Shows how a key or a prefix has changed, or how a file differs from a prefix.",
+            "A POINT is " + PointText.FORMS + ":",
+            "  concord diff config/shop/limit",
+            "  concord diff --prefix config/ --from 1h",
+            "  concord diff --prefix config/shop/ --file application.yaml"
+        },
+        exitCodeList = {
+            ExitCodes.OK_TEXT + ", with or without differences",
+            ExitCodes.REFUSED_TEXT + ", or the history does not reach that far",
+            "7:the key has no changes"
+        })
 public final class DiffCommand extends RemoteCommand {
+    private static final int PAGE_MAX = 1_000;
+
+    @Mixin
+    private NamespaceOption namespace = new NamespaceOption();
+
+    @Parameters(arity = "0..1", paramLabel = "KEY", description = "Key of the entry.")
+    private @Nullable String key;
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Prefix of the keys.")
+    private @Nullable String prefix;
+
+    @Option(
+            names = "--from",
+            paramLabel = "POINT",
+            description = "The earlier state (default for a key: before its last change).")
+    private @Nullable String from;
+
+    @Option(names = "--to", paramLabel = "POINT", description = "The later state (default: now).")
+    private @Nullable String to;
+
+    private long count;
+
     public DiffCommand(java.io.InputStream in) {}
 
     @Override
     public Integer call() {
-        throw new UnsupportedOperationException("SKELETON");
+        count = 0;
+        compareStates();
+        if (count == 0 && !isJson()) {
+            terminal().warn("no differences");
+        }
+        return ExitCodes.OK;
+    }
+
+    private void compareStates() {
+        var selection = new Selection(namespace.name(), key, prefix, null).checked("KEY and --prefix");
+        if (prefix != null && from == null) {
+            throw usage("--prefix needs --file, or --from with " + PointText.FORMS);
+        }
+        var points = new PointText(terminal());
+        var request = selection
+                .on(Request.get(Routes.DIFF))
+                .with(QueryParameters.FROM, from == null ? null : points.past("--from", from))
+                .with(QueryParameters.TO, to == null ? null : points.any("--to", to))
+                .with(QueryParameters.LIMIT, PAGE_MAX);
+        String cursor = null;
+        do {
+            var next = request.with(QueryParameters.CURSOR, cursor);
+            var page = OldServer.refusing(() -> send(next)).json();
+            printPage(page);
+            cursor = page.getString("cursor", null);
+        } while (cursor != null);
+    }
+
+    private void printPage(JsonObject page) {
+        var differences = page.getJsonArray("differences");
+        count += differences.size();
+        if (isJson()) {
+            differences.forEach(difference -> stream(difference.toString()));
+        } else {
+            Differences.printStored(terminal(), differences);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.concord.cli.store;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
+import io.concord.cli.remote.OldServer;
 import io.concord.cli.remote.RemoteAnswer;
 import io.concord.cli.remote.RemoteCommand;
 import io.concord.core.protocol.Headers;
@@ -17,8 +18,10 @@ import java.net.URLDecoder;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code concord get}: prints the bytes of a value unchanged, or the value and its metadata as JSON. */
@@ -38,6 +41,12 @@ public final class GetCommand extends RemoteCommand {
     @Mixin
     private StaleOption stale = new StaleOption();
 
+    @Option(
+            names = "--revision",
+            paramLabel = "REVISION",
+            description = "Print the value that the entry had at this revision of the store, from the history.")
+    private @Nullable Long atRevision;
+
     /** @param bytes receives the value unchanged */
     public GetCommand(OutputStream bytes) {
         this.bytes = bytes;
@@ -45,8 +54,10 @@ public final class GetCommand extends RemoteCommand {
 
     @Override
     public Integer call() {
-        var request = Request.get(namespace.entries()).with(QueryParameters.KEY, key);
-        var response = access().cluster().open(stale.on(request));
+        var request = Request.get(namespace.entries())
+                .with(QueryParameters.KEY, key)
+                .with(QueryParameters.REVISION, atRevision);
+        var response = OldServer.refusing(() -> access().cluster().open(stale.on(request)));
         if (isJson()) {
             print(described(response.headers(), read(response.body())));
         } else {
