@@ -1,5 +1,9 @@
 package io.concord.cli.history;
 
+import io.concord.cli.transfer.FileDiff;
+import io.concord.cli.transfer.FileFormat;
+import java.io.InputStream;
+import java.nio.file.Path;
 import io.concord.cli.console.Differences;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.OldServer;
@@ -33,6 +37,8 @@ import picocli.CommandLine.Parameters;
 public final class DiffCommand extends RemoteCommand {
     private static final int PAGE_MAX = 1_000;
 
+    private final InputStream input;
+
     @Mixin
     private NamespaceOption namespace = new NamespaceOption();
 
@@ -51,21 +57,51 @@ public final class DiffCommand extends RemoteCommand {
     @Option(names = "--to", paramLabel = "POINT", description = "The later state (default: now).")
     private @Nullable String to;
 
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Show what 'import --prune' of this file would change below --prefix; - for standard input.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Format of the file: ${COMPLETION-CANDIDATES} (default: by its name and contents).")
+    private @Nullable FileFormat format;
+
     private long count;
 
-    public DiffCommand(java.io.InputStream in) {}
+    /** @param input is read for {@code --file -} */
+    public DiffCommand(InputStream input) {
+        this.input = input;
+    }
 
     @Override
     public Integer call() {
         count = 0;
-        compareStates();
+        if (file == null) {
+            compareStates();
+        } else {
+            compareFile(file);
+        }
         if (count == 0 && !isJson()) {
             terminal().warn("no differences");
         }
         return ExitCodes.OK;
     }
 
+    private void compareFile(Path given) {
+        if (prefix == null || key != null || from != null || to != null) {
+            throw usage("--file is compared with the present entries of a prefix; give --prefix, and no KEY, --from or --to");
+        }
+        new FileDiff(given, format, namespace.name(), prefix)
+                .forEachPage(access().cluster(), terminal(), input, this::printPage);
+    }
+
     private void compareStates() {
+        if (format != null) {
+            throw usage("--format needs --file; --output json prints the differences as JSON");
+        }
         var selection = new Selection(namespace.name(), key, prefix, null).checked("KEY and --prefix");
         if (prefix != null && from == null) {
             throw usage("--prefix needs --file, or --from with " + PointText.FORMS);
@@ -90,8 +126,10 @@ public final class DiffCommand extends RemoteCommand {
         count += differences.size();
         if (isJson()) {
             differences.forEach(difference -> stream(difference.toString()));
-        } else {
+        } else if (file == null) {
             Differences.printStored(terminal(), differences);
+        } else {
+            Differences.print(terminal(), differences);
         }
     }
 }

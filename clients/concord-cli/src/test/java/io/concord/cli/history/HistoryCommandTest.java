@@ -73,6 +73,18 @@ class HistoryCommandTest {
     }
 
     @Test
+    void a_file_is_compared_with_a_prefix(@TempDir Path files) throws IOException {
+        var file = Files.writeString(files.resolve("shop.txt"), "limit=1.10\nname=shop\n");
+        shell.given("put shop/limit 1.1", "put shop/name shop", "put shop/old x");
+
+        assertThat(rows("diff --prefix shop/ --format properties --file " + file))
+                .containsSubsequence("updated shop/limit", "-1.1", "+1.10", "deleted shop/old")
+                .noneMatch(row -> row.contains("shop/name"));
+        assertThat(shell.read("/v1/kv/shop/old")).isEqualTo("x");
+        assertFails("diff --prefix shop/ --from 1 --file " + file, 2, "no KEY, --from or --to");
+    }
+
+    @Test
     void keys_and_namespaces_may_have_the_names_of_commands() {
         shell.given("namespace create policy", "history policy put -n policy --prefix p --versions 5");
         shell.given("put -n policy purge 1", "put -n policy purge 2");
