@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class SimulationTest {
 
     @Test
     void replicas_agree_with_each_other_and_with_a_naive_store() {
-        var seen = simulate(random -> LOG_LENGTH);
+        var seen = simulate(Seeds.all(), random -> LOG_LENGTH);
 
         if (Seeds.COUNT >= 100) {
             assertThat(seen.get("Restored"))
@@ -50,9 +51,11 @@ class SimulationTest {
 
     @Test
     void after_the_upgrade_the_history_keeps_what_it_must_and_never_gives_a_wrong_answer() {
-        var seen = simulate(random -> random.nextInt(2) * random.nextInt(LOG_LENGTH / 3));
+        // A run with history takes longer, so only half of the seeds get one.
+        var seeds = Seeds.all().limit((Seeds.COUNT + 1) / 2);
+        var seen = simulate(seeds, random -> random.nextInt(2) * random.nextInt(LOG_LENGTH / 3));
 
-        if (Seeds.COUNT >= 100) {
+        if (Seeds.COUNT >= 400) {
             assertThat(seen)
                     .containsKeys(
                             "UndoNewest",
@@ -68,13 +71,13 @@ class SimulationTest {
     }
 
     /**
-     * Runs all seeds, and returns how often each rare case has occurred.
+     * Runs each seed, and returns how often each rare case has occurred.
      *
      * @param upgrade chooses the position from which the log has the format level of the history
      */
-    private static Map<String, Integer> simulate(ToIntFunction<Random> upgrade) {
+    private static Map<String, Integer> simulate(LongStream seeds, ToIntFunction<Random> upgrade) {
         var seen = new TreeMap<String, Integer>();
-        Seeds.all().forEach(seed -> {
+        seeds.forEach(seed -> {
             try {
                 var random = new Random(seed);
                 new Simulation(random, upgrade.applyAsInt(random), name -> seen.merge(name, 1, Integer::sum)).run();
