@@ -4,16 +4,20 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.RemoteCommand;
+import io.concord.core.model.CodePointOrder;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.transport.Request;
+import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Locale;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,10 +26,12 @@ import picocli.CommandLine.Option;
 /** {@code concord list}. Prints each entry when it arrives, so that memory does not grow with the number of entries. */
 @Command(
         name = "list",
-        description = "Lists entries in the order of their keys, all as of one revision.",
+        description =
+                "Lists entries in the order of their keys, all as of one revision. Also shows folders, counts and searches.",
         exitCodeList = ExitCodes.NOT_FOUND_TEXT)
 public final class ListCommand extends RemoteCommand {
     private static final String ROW = "%-40s  %10s  %10s  %s";
+    private static final int PAGE_SIZE = 1000;
 
     @Mixin
     private NamespaceOption namespace = new NamespaceOption();
@@ -48,22 +54,120 @@ public final class ListCommand extends RemoteCommand {
     @Option(names = "--values", description = "Show the values. In a table they replace the other columns.")
     private boolean values;
 
+    @Option(
+            names = "--separator",
+            paramLabel = "TEXT",
+            description = "List one level: keys with this text after the prefix are counted in folders.")
+    private @Nullable String separator;
+
+    @Option(
+            names = "--search",
+            paramLabel = "TEXT",
+            description = "List only the entries whose key or value contains this text. Ignores case.")
+    private @Nullable String search;
+
+    @Option(names = "--count", description = "Print only the number of entries, regardless of --limit.")
+    private boolean count;
+
     @Override
     public Integer call() {
-        var request = Request.get(namespace.entries())
-                .withHeader("Accept", "application/x-ndjson")
+        if (separator != null && (search != null || count)) {
+            throw usage(
+                    "--separator cannot be used with " + (count ? "--count" : "--search") + "; leave one of them out");
+        }
+        if ("".equals(separator) || "".equals(search)) {
+            throw usage(
+                    (separator != null ? "--separator" : "--search") + " is empty; it needs at least one character");
+        }
+        var range = stale.on(Request.get(namespace.entries())
                 .with(QueryParameters.PREFIX, prefix)
-                .with(QueryParameters.FROM, from)
-                .with(QueryParameters.TO, to);
-        var response =
-                access().cluster().open(stale.on(values ? request : request.with(QueryParameters.KEYS_ONLY, true)));
+                .with(QueryParameters.TO, to)
+                .with(QueryParameters.SEPARATOR, separator)
+                .with(QueryParameters.SEARCH, search)
+                .with(QueryParameters.KEYS_ONLY, values && !count ? null : true));
+        if (count) {
+            return search == null ? countAll(range) : countMatches(range);
+        }
+        return separator == null && search == null ? listAll(range) : listPages(range);
+    }
+
+    /** Reads a page instead of using {@code count-only}, which older servers lack. */
+    private int countAll(Request range) {
+        var page = send(range.with(QueryParameters.FROM, from).with(QueryParameters.LIMIT, 1))
+                .json();
+        return showCount(page, page.getJsonNumber("count").longValue());
+    }
+
+    private int countMatches(Request range) {
+        var pages = new ListPages(access().cluster(), terminal(), range.with(QueryParameters.COUNT_ONLY, true), from);
+        long matches = 0;
+        JsonObject page;
+        do {
+            page = pages.next(PAGE_SIZE);
+            matches += page.getInt("matches");
+        } while (pages.hasNext());
+        return showCount(page, matches);
+    }
+
+    private int showCount(JsonObject page, long number) {
+        var result = Json.createObjectBuilder()
+                .add("revision", page.getJsonNumber("revision"))
+                .add("count", number);
+        return show(result, () -> number);
+    }
+
+    private int listPages(Request range) {
+        var pages = new ListPages(access().cluster(), terminal(), range, from);
+        long wanted = limit == null ? Long.MAX_VALUE : Math.max(0, limit);
+        // The first page comes before the heading, so that a refused request prints nothing.
+        var page = pages.next(Math.max(1, Math.min(wanted, PAGE_SIZE)));
+        printHeading();
+        while (wanted > 0) {
+            var lines = lines(page);
+            lines.forEach(this::stream);
+            wanted -= lines.size();
+            if (wanted <= 0 || !pages.hasNext()) {
+                break;
+            }
+            page = pages.next(Math.min(wanted, PAGE_SIZE));
+        }
+        return ExitCodes.OK;
+    }
+
+    /** Returns the entries and folders of a page, in the order of their keys. */
+    private Collection<String> lines(JsonObject page) {
+        var lines = new TreeMap<String, String>(CodePointOrder::compare);
+        for (var entry : JsonValues.objects(page, "entries")) {
+            lines.put(entry.getString("key"), isJson() ? entry.toString() : row(entry));
+        }
+        if (separator != null) {
+            JsonValues.objects(page, "folders").forEach(folder -> lines.put(folder.getString("prefix"), line(folder)));
+        }
+        return lines.values();
+    }
+
+    private String line(JsonObject folder) {
+        var name = folder.getString("prefix");
+        long entries = folder.getJsonNumber("count").longValue();
+        if (isJson()) {
+            return Json.createObjectBuilder()
+                    .add("namespace", namespace.name())
+                    .add("prefix", name)
+                    .add("count", entries)
+                    .build()
+                    .toString();
+        }
+        var content = "folder of " + entries + (entries == 1 ? " entry" : " entries");
+        return String.format(Locale.ROOT, ROW, Escaped.text(name), "-", "-", content);
+    }
+
+    private int listAll(Request range) {
+        var response = access().cluster()
+                .open(range.with(QueryParameters.FROM, from).withHeader("Accept", "application/x-ndjson"));
         long expected = response.headers().firstValueAsLong(Headers.COUNT).orElse(0);
         long wanted = limit == null ? expected : Math.min(limit, expected);
         try (var lines = new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
-            if (!isJson()) {
-                print(String.format(
-                        Locale.ROOT, ROW, "KEY", "REVISION", values ? "VERSION" : "BYTES", values ? "VALUE" : "TYPE"));
-            }
+            printHeading();
             for (long shown = 0; shown < wanted; shown++) {
                 var line = lines.readLine();
                 if (line == null) {
@@ -75,6 +179,13 @@ public final class ListCommand extends RemoteCommand {
             throw CommandFailure.unavailable("the list is incomplete: " + e.getMessage());
         }
         return ExitCodes.OK;
+    }
+
+    private void printHeading() {
+        if (!isJson()) {
+            print(String.format(
+                    Locale.ROOT, ROW, "KEY", "REVISION", values ? "VERSION" : "BYTES", values ? "VALUE" : "TYPE"));
+        }
     }
 
     private String row(JsonObject entry) {

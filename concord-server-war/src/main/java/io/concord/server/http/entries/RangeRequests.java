@@ -1,10 +1,7 @@
 package io.concord.server.http.entries;
 
-import static io.concord.server.json.JsonFactory.JSON;
-
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
-import io.concord.core.model.Entry;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Tag;
 import io.concord.core.operation.DataOperation;
@@ -32,9 +29,6 @@ import java.util.concurrent.CompletionStage;
 final class RangeRequests {
     private static final String NDJSON = "application/x-ndjson";
 
-    /** Total size of the values at which a page ends, even if it has fewer entries than requested. */
-    private static final long PAGE_BYTES_MAX = 4L * 1024 * 1024;
-
     private static final Set<String> LIST_PARAMETERS = Set.of(
             QueryParameters.NAMESPACE,
             QueryParameters.PREFIX,
@@ -43,6 +37,9 @@ final class RangeRequests {
             QueryParameters.LIMIT,
             QueryParameters.CURSOR,
             QueryParameters.KEYS_ONLY,
+            QueryParameters.SEPARATOR,
+            QueryParameters.SEARCH,
+            QueryParameters.COUNT_ONLY,
             QueryParameters.CONSISTENCY,
             QueryParameters.TIMEOUT);
     private static final Set<String> DELETE_PARAMETERS = Set.of(
@@ -76,6 +73,7 @@ final class RangeRequests {
         if (!isStreamed(request)) {
             return requests.view(request, query, permission).thenApply(view -> page(view, range));
         }
+        range.selection().refuseForStream(NDJSON);
         query.refuse(QueryParameters.CURSOR, QueryParameters.LIMIT);
         return streams.continued(requests.view(request, query, permission), view -> stream(view, range));
     }
@@ -108,25 +106,7 @@ final class RangeRequests {
             return EntryResponses.namespaceMissing(view, range.namespace());
         }
         long revision = range.cursor().map(PageCursor::revision).orElse(view.revision());
-        var all = entriesAt(view, range, revision);
-        var rest = range.cursor().map(cursor -> all.after(cursor.last())).orElse(all);
-        var json = json(range);
-        var entries = JSON.createArrayBuilder();
-        var body = JSON.createObjectBuilder().add("revision", revision).add("count", all.count());
-        long bytes = 0;
-        int size = 0;
-        var each = rest.iterator();
-        Entry last = null;
-        while (each.hasNext() && size < range.limit() && bytes < PAGE_BYTES_MAX) {
-            last = each.next();
-            entries.add(range.keysOnly() ? json.withoutValue(last) : json.whole(last));
-            bytes += range.keysOnly() ? 0 : last.value().size();
-            size++;
-        }
-        body.add("entries", entries);
-        if (last != null && each.hasNext()) {
-            body.add("cursor", range.cursorAfter(last.key(), revision).text());
-        }
+        var body = new RangeJson(range, revision, json(range)).page(entriesAt(view, range, revision));
         return EntryResponses.json(body, revision).build();
     }
 

@@ -4,6 +4,7 @@ import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import java.util.Iterator;
+import java.util.function.Predicate;
 
 /** The entries of a key range at one revision, in ascending order of keys. Immutable; creating a range copies no entries. */
 public final class EntryRange implements Iterable<Entry> {
@@ -25,6 +26,21 @@ public final class EntryRange implements Iterable<Entry> {
     /** Returns the entries after a key. */
     public EntryRange after(Key last) {
         return new EntryRange(entries.dropWhile(key -> key.compareTo(last) <= 0));
+    }
+
+    /** Returns the entry with the least key. The range must not be empty. */
+    Entry first() {
+        return entries.first();
+    }
+
+    /** Returns the entry with the greatest key. The range must not be empty. */
+    Entry last() {
+        return entries.last();
+    }
+
+    /** Returns the entries before the first key that fails the test, in logarithmic time. All later keys must fail, too. */
+    EntryRange takeWhile(Predicate<Key> test) {
+        return new EntryRange(entries.takeWhile(test));
     }
 
     @Override
