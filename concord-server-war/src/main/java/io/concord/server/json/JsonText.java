@@ -4,11 +4,13 @@ import static io.concord.server.json.JsonFactory.JSON;
 
 import io.concord.core.format.Utf8;
 import jakarta.json.JsonConfig;
+import jakarta.json.JsonException;
 import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonLocation;
 import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,6 +19,15 @@ public final class JsonText {
     /** Refuses objects that have a name twice, but ignores what comes after the value. */
     private static final JsonReaderFactory UNIQUE =
             JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+
+    /** jq and serde stop at 128 levels, and an answer adds its own. */
+    private static final int EMBEDDED_DEPTH_MAX = 100;
+
+    /** Jackson stops at 1,000 characters, and a number can grow when it is written again. */
+    private static final int EMBEDDED_NUMBER_LENGTH_MAX = 900;
+
+    /** Java cannot read an exponent beyond 32 bits. */
+    private static final int EMBEDDED_SCALE_MAX = 1_000_000_000;
 
     private JsonText() {}
 
@@ -62,11 +73,36 @@ public final class JsonText {
         });
     }
 
-    /**
-     * Returns the value as {@link #parse} does, but empty if it has a lone surrogate, which is lost when the value is written as
-     * JSON.
-     */
+    /** Returns the value as {@link #parse} does, but empty unless it {@link #isEmbeddable}. */
     public static Optional<JsonValue> parseFaithfully(String text) {
-        return parse(text).filter(value -> Utf8.firstLoneSurrogate(value.toString()) < 0);
+        return isEmbeddable(text) ? parse(text) : Optional.empty();
+    }
+
+    /**
+     * Returns whether the text is JSON that can be part of an answer. One value must not make the whole answer unreadable, so it has
+     * to stay well within the limits of common parsers. It must not have a lone surrogate either, which is lost in UTF-8.
+     */
+    public static boolean isEmbeddable(String text) {
+        try (var parser = JSON.createParser(new StringReader(text))) {
+            int depth = 0;
+            boolean fits = parser.hasNext();
+            while (fits && parser.hasNext()) {
+                switch (parser.next()) {
+                    case START_OBJECT, START_ARRAY -> fits = ++depth <= EMBEDDED_DEPTH_MAX;
+                    case END_OBJECT, END_ARRAY -> depth--;
+                    case KEY_NAME, VALUE_STRING -> fits = Utf8.firstLoneSurrogate(parser.getString()) < 0;
+                    case VALUE_NUMBER -> fits = isEmbeddableNumber(parser.getString());
+                    default -> {}
+                }
+            }
+            return fits;
+        } catch (JsonException | NumberFormatException e) {
+            return false;
+        }
+    }
+
+    private static boolean isEmbeddableNumber(String digits) {
+        return digits.length() <= EMBEDDED_NUMBER_LENGTH_MAX
+                && Math.abs((long) new BigDecimal(digits).scale()) <= EMBEDDED_SCALE_MAX;
     }
 }

@@ -17,7 +17,8 @@ import java.util.Optional;
 /**
  * Values within JSON: text as a string, JSON as JSON, and anything else as base64. The member {@code encoding} says which: {@code
  * text}, {@code json} or {@code base64}. The content type decides, if the bytes agree with it. JSON that was stored with other
- * spaces or escapes than it is written here has its text in the member {@code original}.
+ * spaces or escapes than it is written here has its text in the member {@code original}. JSON that other parsers
+ * could refuse is text, see {@link JsonText#isEmbeddable}.
  */
 public final class ValueJson {
     static final String VALUE = "value";

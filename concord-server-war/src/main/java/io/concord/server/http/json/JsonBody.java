@@ -18,11 +18,15 @@ public final class JsonBody {
 
     /** Returns the object; empty if there is no body. */
     public static Optional<JsonObject> readOptional(HttpServletRequest request, InputStream body, int bytesMax) {
+        return readOptional(request, body, new BoundedBody("the body", bytesMax, "here"));
+    }
+
+    private static Optional<JsonObject> readOptional(HttpServletRequest request, InputStream body, BoundedBody limit) {
         if (request.getHeader("Content-Encoding") != null) {
             throw new RequestFailure(
                     ErrorCode.UNSUPPORTED_MEDIA_TYPE, "the body must be sent without a Content-Encoding");
         }
-        var bytes = new BoundedBody("the body", bytesMax, "here").read(request, body);
+        var bytes = limit.read(request, body);
         if (bytes.length == 0) {
             return Optional.empty();
         }
@@ -40,11 +44,17 @@ public final class JsonBody {
         return JsonText.error(text)
                 .map(place -> "the body is not valid JSON from line " + place.getLineNumber() + ", column "
                         + place.getColumnNumber() + " on; look for a missing or extra comma, or a missing quote")
-                .orElse("the body is nested too deeply, or has too long a number or a name twice in an object");
+                .orElse("the body has a name twice in an object, or passes a limit: 999 levels of brackets, or 1100"
+                        + " characters and an exponent of 9 digits in a number");
     }
 
     public static JsonObject read(HttpServletRequest request, InputStream body, int bytesMax) {
-        return readOptional(request, body, bytesMax)
+        return read(request, body, new BoundedBody("the body", bytesMax, "here"));
+    }
+
+    /** Like the method above, for a limit that has a name. */
+    public static JsonObject read(HttpServletRequest request, InputStream body, BoundedBody limit) {
+        return readOptional(request, body, limit)
                 .orElseThrow(() -> RequestFailure.invalid("the body is missing; it must be a JSON object"));
     }
 

@@ -2,10 +2,8 @@ package io.concord.server.http.watches;
 
 import io.concord.core.model.Value;
 import io.concord.server.http.entries.ValueJson;
-import io.concord.server.json.JsonFactory;
-import java.io.ByteArrayInputStream;
+import io.concord.server.json.JsonText;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
@@ -52,17 +50,7 @@ enum ValueEncoding {
     }
 
     private static boolean isJson(Value value) {
-        // Through a reader: from bytes, the parser would guess the encoding and accept some that are not UTF-8.
-        var text = new InputStreamReader(new ByteArrayInputStream(value.toByteArray()), StandardCharsets.UTF_8);
-        try (var parser = JsonFactory.JSON.createParser(text)) {
-            while (parser.hasNext()) {
-                parser.next();
-            }
-            return true;
-        } catch (RuntimeException e) {
-            // Justification: beyond its limits, such as a thousand levels, the parser throws plain RuntimeException.
-            return false;
-        }
+        return JsonText.isEmbeddable(new String(value.toByteArray(), StandardCharsets.UTF_8));
     }
 
     private static boolean isUtf8(Value value) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,37 @@ class ValueEncodingTest {
     void json_with_more_levels_than_the_parser_accepts_is_written_as_text(String level) {
         assertThat(ValueEncoding.of(value(level.repeat(1_500), "application/json")))
                 .isEqualTo(ValueEncoding.TEXT);
+    }
+
+    @Test
+    void json_that_could_break_a_parser_is_text_in_watches_and_in_lists() {
+        var expected = Map.of(
+                "[".repeat(100) + "]".repeat(100),
+                "json",
+                "[".repeat(101) + "]".repeat(101),
+                "text",
+                "[" + "{},".repeat(200) + "1]",
+                "json",
+                "9".repeat(900),
+                "json",
+                "9".repeat(901),
+                "text",
+                "1e99999999999",
+                "text",
+                "123e2147483647",
+                "text",
+                "{\"\\ud800\":1}",
+                "text",
+                "[\"\\udc00\"]",
+                "text");
+
+        expected.forEach((text, encoding) -> {
+            var value = value(text, "application/json");
+            var listed = ValueJson.add(Json.createObjectBuilder(), value).build();
+
+            assertThat(ValueEncoding.of(value).text()).as(text).isEqualTo(encoding);
+            assertThat(listed.getString("encoding")).as(text).isEqualTo(encoding);
+        });
     }
 
     private static Value value(String text, String contentType) {
