@@ -7,11 +7,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Rows under headings. Each column is as wide as its widest cell. Cells are escaped, so that none can move the cursor. */
 public final class Table {
     private static final String GAP = "  ";
+
+    /** A wider cell does not widen its column, because every row would grow by its length. */
+    private static final int WIDTH_MAX = 256;
 
     private final List<List<String>> rows = new ArrayList<>();
 
@@ -57,22 +61,28 @@ public final class Table {
     /** Returns all lines. */
     @Override
     public String toString() {
-        return rows.stream().map(this::line).collect(Collectors.joining("\n"));
+        int[] widths = IntStream.range(0, rows.get(0).size()).map(this::width).toArray();
+        return rows.stream().map(row -> line(row, widths)).collect(Collectors.joining("\n"));
     }
 
-    private String line(List<String> row) {
+    private static String line(List<String> row, int[] widths) {
         var line = new StringBuilder();
         for (int column = 0; column < row.size(); column++) {
             var cell = row.get(column);
             line.append(cell);
             if (column < row.size() - 1) {
-                line.append(" ".repeat(width(column) - cell.length())).append(GAP);
+                line.append(" ".repeat(Math.max(0, widths[column] - cell.length())))
+                        .append(GAP);
             }
         }
         return line.toString();
     }
 
     private int width(int column) {
-        return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0);
+        return rows.stream()
+                .mapToInt(row -> row.get(column).length())
+                .filter(length -> length <= WIDTH_MAX)
+                .max()
+                .orElse(0);
     }
 }

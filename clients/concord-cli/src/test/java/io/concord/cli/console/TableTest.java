@@ -15,6 +15,26 @@ class TableTest {
     }
 
     @Test
+    void a_huge_cell_does_not_widen_the_other_rows() {
+        var huge = "x".repeat(1_000);
+
+        var table = new Table("NAME", "VALUE").row(huge, "1").row("a", "2");
+
+        assertThat(table.toString().lines()).containsExactly("NAME  VALUE", huge + "  1", "a     2");
+    }
+
+    /** If each row searched for the width of its column, this would take an hour. */
+    @Test
+    void a_table_can_have_many_rows() {
+        var table = new Table("NAME", "VALUE");
+        for (int row = 0; row < 300_000; row++) {
+            table.row("a", "b");
+        }
+
+        assertThat(table.toString().lines().count()).isEqualTo(300_001);
+    }
+
+    @Test
     void a_row_with_too_many_cells_is_refused() {
         var table = new Table("NAME");
 
