@@ -148,12 +148,12 @@ public final class Concord extends CommandGroup {
     private static Map<String, Supplier<Object>> commands(Path home, InputStream in, OutputStream out) {
         var commands = new LinkedHashMap<String, Supplier<Object>>();
         commands.put("get", () -> new GetCommand(out));
-        commands.put("put", () -> new PutCommand(in));
+        commands.put("put", PutCommand::new);
         commands.put("delete", DeleteCommand::new);
         commands.put("increment", IncrementCommand::new);
         commands.put("list", ListCommand::new);
         commands.put("watch", WatchCommand::new);
-        commands.put("txn", () -> new TransactionCommand(in));
+        commands.put("txn", TransactionCommand::new);
         commands.put("history", HistoryCommand::new);
         commands.put("diff", () -> new DiffCommand(in));
         commands.put("undo", UndoCommand::new);

@@ -22,7 +22,12 @@ record FailureMessages(Terminal terminal)
     /** Runs the command. It also fails if its output could not be written. */
     @Override
     public int execute(ParseResult parsed) {
-        int code = new RunLast().execute(parsed);
+        int code;
+        try {
+            code = CommandThread.run(() -> new RunLast().execute(parsed));
+        } catch (CommandFailure e) {
+            return handleExecutionException(e, parsed.commandSpec().commandLine(), parsed);
+        }
         if (code == ExitCodes.OK && terminal.isLost()) {
             terminal.warn(Terminal.LOST);
             return ExitCodes.FAILED;

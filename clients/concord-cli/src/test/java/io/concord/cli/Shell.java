@@ -6,7 +6,10 @@ import io.concord.cli.console.Terminal;
 import io.concord.cli.remote.FakeEndpoints;
 import io.concord.embedded.EmbeddedConcord;
 import jakarta.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.net.URI;
@@ -14,6 +17,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -82,6 +86,22 @@ public final class Shell implements AfterEachCallback {
     /** Runs a command against the server. */
     public int run(String... words) {
         return run(out, List.of(words));
+    }
+
+    /** Runs exactly these words with this standard input. The output of earlier commands is forgotten. */
+    public int piped(InputStream input, List<String> words) {
+        out.getBuffer().setLength(0);
+        err.getBuffer().setLength(0);
+        var arguments = words.toArray(String[]::new);
+        return Concord.commandLine(Terminal.plain(out, err), input, OutputStream.nullOutputStream(), arguments)
+                .execute(arguments);
+    }
+
+    /** Like the method above, for a command against the server whose words are separated by blanks. */
+    public int piped(String input, String line) {
+        var words = new ArrayList<>(List.of(line.split(" ")));
+        words.addAll(access());
+        return piped(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), words);
     }
 
     /** Runs a command whose output is closed after some lines, as with {@code | head}. */

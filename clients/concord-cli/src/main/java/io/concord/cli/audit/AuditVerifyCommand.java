@@ -1,20 +1,20 @@
 package io.concord.cli.audit;
 
-import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.cli.console.InputFile;
 import io.concord.cli.console.TerminalCommand;
 import io.concord.core.audit.AuditCheck;
 import io.concord.core.audit.AuditLine;
 import io.concord.core.audit.AuditLineReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,7 +42,8 @@ final class AuditVerifyCommand extends TerminalCommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Files of one node in any order: audit.jsonl and the audit-*.jsonl beside it.")
+            description =
+                    "Files of one node in any order: audit.jsonl and the audit-*.jsonl beside it; - for standard input.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
@@ -61,14 +62,28 @@ final class AuditVerifyCommand extends TerminalCommand {
     public Integer call() {
         var wanted = wanted();
         var check = new AuditCheck(wanted);
-        for (var file : ordered()) {
-            try (var in = Files.newInputStream(file)) {
-                check.read(file.toString(), in);
-            } catch (IOException e) {
-                throw CommandFailure.unreadable("the audit log", file, e);
+        var inputs = files.stream().distinct().map(this::input).toList();
+        // Several files are read twice, first for their order.
+        var logs = inputs.size() == 1
+                ? inputs
+                : inputs.stream().map(InputFile::repeatable).toList();
+        try {
+            for (var log : logs.size() == 1 ? logs : ordered(logs)) {
+                read(log, check);
             }
+        } finally {
+            logs.forEach(InputFile::close);
         }
         return result(check, wanted);
+    }
+
+    private void read(InputFile log, AuditCheck check) {
+        try (var in = new BoundedLog(log.open(), () -> check.faults().size())) {
+            check.read(log.name(), in);
+            in.limit().ifPresent(limit -> print(log.name() + " is not checked to its end: the limit is " + limit));
+        } catch (IOException e) {
+            throw log.unreadable("the audit log", e);
+        }
     }
 
     private int result(AuditCheck check, Set<String> wanted) {
@@ -125,25 +140,25 @@ final class AuditVerifyCommand extends TerminalCommand {
     }
 
     /** Returns the files in the order of their first line numbers. Files without a readable line come last. */
-    private List<Path> ordered() {
-        var numbers = new LinkedHashMap<Path, Long>();
-        files.forEach(file -> numbers.put(file, firstSequence(file)));
-        return numbers.keySet().stream()
-                .sorted(Comparator.comparing(numbers::get))
-                .toList();
+    private static List<InputFile> ordered(List<InputFile> logs) {
+        var numbers = new HashMap<InputFile, Long>();
+        logs.forEach(log -> numbers.put(log, firstSequence(log)));
+        return logs.stream().sorted(Comparator.comparing(numbers::get)).toList();
     }
 
-    private static long firstSequence(Path file) {
-        try (var in = Files.newInputStream(file)) {
+    private static long firstSequence(InputFile log) {
+        var unreadable = new AtomicInteger();
+        try (var in = new BoundedLog(log.open(), unreadable::get)) {
             var reader = new AuditLineReader(in);
             for (var raw = reader.next(); raw.isPresent(); raw = reader.next()) {
                 var line = AuditLine.parse(raw.get().bytes());
                 if (line.isPresent()) {
                     return line.get().sequence();
                 }
+                unreadable.incrementAndGet();
             }
         } catch (IOException e) {
-            throw CommandFailure.unreadable("the audit log", file, e);
+            throw log.unreadable("the audit log", e);
         }
         return Long.MAX_VALUE;
     }

@@ -104,12 +104,12 @@ public final class InputFile implements AutoCloseable {
      */
     public byte[] bytes(int bytesMax, String limit) throws IOException {
         if (size() > bytesMax) {
-            throw new IOException("it has " + size() + " bytes; the limit is " + bytesMax + " bytes " + limit);
+            throw new TooLargeException("it has " + size() + " bytes; the limit is " + bytesMax + " bytes " + limit);
         }
         try (var in = open()) {
             byte[] bytes = in.readNBytes(bytesMax + 1);
             if (bytes.length > bytesMax) {
-                throw new IOException("it is too large; the limit is " + bytesMax + " bytes " + limit);
+                throw new TooLargeException("it is too large; the limit is " + bytesMax + " bytes " + limit);
             }
             return bytes;
         }
@@ -127,6 +127,21 @@ public final class InputFile implements AutoCloseable {
      */
     public CommandFailure unreadable(String what, Exception cause) {
         return CommandFailure.unreadable(what, Path.of(name()), cause);
+    }
+
+    /** Like {@link #unreadable}, for the body of a request. If it is too large, the exit code is that of a refusal by the cluster. */
+    public CommandFailure unsendable(String what, IOException cause) {
+        return cause instanceof TooLargeException
+                ? new CommandFailure(ExitCodes.REFUSED, what + " is refused: " + name() + ": " + cause.getMessage())
+                : unreadable(what, cause);
+    }
+
+    private static final class TooLargeException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooLargeException(String message) {
+            super(message);
+        }
     }
 
     @Override

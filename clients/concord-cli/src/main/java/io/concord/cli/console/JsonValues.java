@@ -1,20 +1,13 @@
 package io.concord.cli.console;
 
-import io.concord.core.format.SavedText;
-import jakarta.json.Json;
-import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import jakarta.json.stream.JsonParsingException;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -25,16 +18,12 @@ public final class JsonValues {
     private JsonValues() {}
 
     /**
-     * Parses a JSON object.
+     * Parses a JSON object from a server, whatever stored values it contains.
      *
      * @throws IOException if the text is not a complete JSON object, for example because a stream was cut off
      */
     public static JsonObject object(String text) throws IOException {
-        try (var json = Json.createReader(new StringReader(text))) {
-            return json.readObject();
-        } catch (JsonException e) {
-            throw new IOException("a line is not a JSON object", e);
-        }
+        return JsonReading.answer(text);
     }
 
     /**
@@ -43,36 +32,26 @@ public final class JsonValues {
      * @param content what the file has, for the message
      * @throws CommandFailure if the file cannot be read, or has no valid JSON
      */
-    public static String checked(String content, Path file) {
+    public static String checked(String content, InputFile file) {
         try {
-            return checked(Files.readAllBytes(file));
+            return checked(file.text(NodeLimits.BODY_BYTES_MAX, "for any request"), 1);
         } catch (IOException e) {
-            throw CommandFailure.unreadable(content, file, e);
+            throw file.unsendable(content, e);
         }
     }
 
     /**
-     * Decodes the bytes and returns them as JSON text.
+     * Returns the text if it is one JSON value that a node can read.
      *
-     * @throws IOException if the text is not valid JSON; the message names the line and the column
+     * @param firstLine number of its first line in the file
+     * @throws IOException if it is not; the message names the line and the cause
      */
-    public static String checked(byte[] bytes) throws IOException {
-        var text = SavedText.decode(bytes);
+    public static String checked(String text, long firstLine) throws IOException {
         if (text.isBlank()) {
             throw new IOException("the file is empty");
         }
-        try (var reader = Json.createReader(new StringReader(text))) {
-            reader.read();
-            return text;
-        } catch (JsonParsingException e) {
-            var place = e.getLocation();
-            throw new IOException(
-                    "it is not valid JSON from line " + place.getLineNumber() + ", column " + place.getColumnNumber()
-                            + " on; look for a missing or extra comma, or a missing quote",
-                    e);
-        } catch (JsonException e) {
-            throw new IOException("it is not valid JSON", e);
-        }
+        JsonReading.check(text, firstLine);
+        return text;
     }
 
     /** Returns the objects of an array, which is a member of this object. */

@@ -28,18 +28,22 @@ final class CheckFlagsCommand extends RemoteCommand {
     @Parameters(arity = "0..1", paramLabel = "FLAG", description = "Key of the flag (default: all flags).")
     private @Nullable String flag;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "File to check, as 'concord flag put' would.")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "File to check, as 'concord flag put' would; - for standard input.")
     private @Nullable Path file;
 
     @Override
     public Integer call() {
         var stored = prefix.of(this::send);
         if (file != null) {
-            var document = SavedDocument.read(file);
+            var source = input(file);
+            var document = SavedDocument.read(source);
             // A single flag needs no key to be checked.
             boolean isSingle = document.root().members().containsKey(Flag.VARIANTS);
             var key = flag == null && isSingle ? String.valueOf(file.getFileName()) : flag;
-            var checked = new FlagFile(file.toString(), document, key).check(stored);
+            var checked = new FlagFile(source.name(), document, key).check(stored);
             return show(checked.flags().size(), checked.findings());
         }
         var all = stored.all();

@@ -35,7 +35,10 @@ final class EvalFlagCommand extends RemoteCommand {
             description = "Attributes as a JSON object; targetingKey identifies the user (default: no attributes).")
     private String context = "{}";
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Evaluate the flag in this file, not the stored one.")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Evaluate the flag in this file, not the stored one; - for standard input.")
     private @Nullable Path file;
 
     @Override
@@ -47,7 +50,7 @@ final class EvalFlagCommand extends RemoteCommand {
         var result = Json.createObjectBuilder().add("flag", key);
         var variant = evaluation.variant();
         if (variant != null) {
-            result.add("value", NodeJson.of(flag.json().get(Flag.VARIANTS).get(variant)))
+            result.add("value", NodeJson.shown(flag.json().get(Flag.VARIANTS).get(variant)))
                     .add("variant", variant);
         }
         result.add("reason", evaluation.reason().name());
@@ -56,7 +59,7 @@ final class EvalFlagCommand extends RemoteCommand {
             result.add("error", evaluation.error());
         }
         if (flag.json().get(Flag.METADATA).isObject()) {
-            result.add("metadata", NodeJson.of(flag.json().get(Flag.METADATA)));
+            result.add("metadata", NodeJson.shown(flag.json().get(Flag.METADATA)));
         }
         show(result.build());
         return hasFailed ? ExitCodes.CHECK_FAILED : ExitCodes.OK;
@@ -67,8 +70,9 @@ final class EvalFlagCommand extends RemoteCommand {
         if (file == null) {
             return Finding.require(key, stored.all().flags(), "below " + stored.prefix());
         }
-        var checked = new FlagFile(file.toString(), SavedDocument.read(file), key).check(stored);
-        return Finding.require(key, checked.orFail(terminal(), "the flag is not evaluated"), "in " + file);
+        var source = input(file);
+        var checked = new FlagFile(source.name(), SavedDocument.read(source), key).check(stored);
+        return Finding.require(key, checked.orFail(terminal(), "the flag is not evaluated"), "in " + source.name());
     }
 
     private Attributes attributes() {

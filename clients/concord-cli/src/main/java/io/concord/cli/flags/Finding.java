@@ -11,8 +11,10 @@ import io.concord.openfeature.evaluator.SharedRules;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A mistake in a flag, as the commands show it.
@@ -20,6 +22,9 @@ import java.util.Map;
  * @param flag the key of the flag or of the shared rules; empty for a file as a whole
  */
 record Finding(String flag, Mistake mistake) {
+
+    /** A comparison of two names takes the product of their lengths. */
+    private static final int COMPARED_LENGTH_MAX = 200;
 
     static List<Finding> of(String flag, List<Mistake> mistakes) {
         return mistakes.stream().map(mistake -> new Finding(flag, mistake)).toList();
@@ -43,11 +48,15 @@ record Finding(String flag, Mistake mistake) {
             throw new CommandFailure(
                     ExitCodes.NOT_FOUND,
                     "there is no flag '" + key + "' " + where
-                            + Spelling.nearest(key, flags.keySet())
+                            + nearest(key, flags.keySet())
                                     .map(meant -> "; did you mean '" + Escaped.text(meant) + "'?")
                                     .orElse(""));
         }
         return flag;
+    }
+
+    private static Optional<String> nearest(String name, Collection<String> known) {
+        return name.length() > COMPARED_LENGTH_MAX ? Optional.empty() : Spelling.nearest(name, known);
     }
 
     JsonObjectBuilder json() {
@@ -59,6 +68,6 @@ record Finding(String flag, Mistake mistake) {
 
     @Override
     public String toString() {
-        return Escaped.text((flag.isEmpty() ? "" : "'" + flag + "', ") + mistake.describe(Spelling::nearest));
+        return Escaped.text((flag.isEmpty() ? "" : "'" + flag + "', ") + mistake.describe(Finding::nearest));
     }
 }

@@ -2,6 +2,7 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.Terminal;
+import io.concord.core.format.Utf8;
 import io.concord.openfeature.evaluator.Document;
 import io.concord.openfeature.evaluator.Flag;
 import io.concord.openfeature.evaluator.FlagSet;
@@ -41,6 +42,7 @@ final class FlagFile {
         if (document.isBroken()) {
             return;
         }
+        requireWellFormed(root);
         if (!isWhole) {
             add(key == null ? root.get(KEY).text() : key, root);
             return;
@@ -50,6 +52,18 @@ final class FlagFile {
             Finding.require(key, flags, "in " + name);
             flags.keySet().retainAll(Set.of(key));
         }
+    }
+
+    /** UTF-8 would have a question mark in the place of a lone surrogate. */
+    private void requireWellFormed(Node node) {
+        var texts = node.value() instanceof String text
+                ? Set.of(text)
+                : node.members().keySet();
+        if (texts.stream().anyMatch(text -> Utf8.firstLoneSurrogate(text) >= 0)) {
+            mistakes.add(Mistake.of(node, "a text has a lone surrogate, which is half of a character; remove it"));
+        }
+        node.members().values().forEach(this::requireWellFormed);
+        node.elements().forEach(this::requireWellFormed);
     }
 
     private void readWhole() {

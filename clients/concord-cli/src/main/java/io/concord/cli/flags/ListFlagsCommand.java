@@ -22,7 +22,7 @@ final class ListFlagsCommand extends RemoteCommand {
             json.add(Json.createObjectBuilder()
                     .add("flag", flag.key())
                     .add("state", state(flag))
-                    .add("definition", NodeJson.of(flag.json()))
+                    .add("definition", NodeJson.shown(flag.json()))
                     .add("mistakes", flag.mistakes().size()));
             table.row(
                     flag.key(),

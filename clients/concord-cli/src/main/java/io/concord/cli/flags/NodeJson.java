@@ -9,7 +9,23 @@ import java.math.BigDecimal;
 final class NodeJson {
     private static final JsonProvider JSON = JsonProvider.provider();
 
+    /** As in the answers of the server. Parsers such as that of jq refuse the whole output for a value that is much deeper. */
+    private static final int SHOWN_DEPTH_MAX = 100;
+
     private NodeJson() {}
+
+    /** Returns the value for the output of a command: as a string with its JSON, if it is too deep. */
+    static JsonValue shown(Node node) {
+        return isDeeper(node, SHOWN_DEPTH_MAX) ? JSON.createValue(of(node).toString()) : of(node);
+    }
+
+    private static boolean isDeeper(Node node, int levels) {
+        if (!node.isObject() && !node.isList()) {
+            return false;
+        }
+        var parts = node.isObject() ? node.members().values() : node.elements();
+        return levels == 0 || parts.stream().anyMatch(part -> isDeeper(part, levels - 1));
+    }
 
     static JsonValue of(Node node) {
         if (node.isObject()) {

@@ -1,11 +1,11 @@
 package io.concord.cli.flags;
 
-import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.InputFile;
+import io.concord.cli.console.NodeLimits;
 import io.concord.core.format.SavedText;
 import io.concord.openfeature.evaluator.Document;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -17,10 +17,18 @@ final class SavedDocument {
     private SavedDocument() {}
 
     static Document read(Path file) {
+        return read(InputFile.of(file));
+    }
+
+    static Document read(InputFile file) {
+        return of(bytes(file), file.name());
+    }
+
+    static byte[] bytes(InputFile file) {
         try {
-            return of(Files.readAllBytes(file), file.toString());
+            return file.bytes(NodeLimits.BODY_BYTES_MAX, "for a file of flags");
         } catch (IOException e) {
-            throw CommandFailure.unreadable("the flags", file, e);
+            throw file.unreadable("the flags", e);
         }
     }
 

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -137,14 +138,17 @@ record Split(Optional<Node> bucketing, List<Share> shares) {
     /** Returns the percentages for people. */
     @Override
     public String toString() {
-        return variants().stream()
-                .map(variant -> variant + " " + percentOf(variant) + " %")
+        var weights = new LinkedHashMap<String, Long>();
+        shares.forEach(share -> weights.merge(share.variant(), share.weight(), Long::sum));
+        long sum = sum();
+        return weights.entrySet().stream()
+                .map(weight -> weight.getKey() + " " + percent(weight.getValue(), sum) + " %")
                 .collect(Collectors.joining(", "));
     }
 
-    private String percentOf(String variant) {
-        return BigDecimal.valueOf(weightOf(variant) * ALL_PERCENT)
-                .divide(BigDecimal.valueOf(sum()), new MathContext(5))
+    private static String percent(long weight, long sum) {
+        return BigDecimal.valueOf(weight * ALL_PERCENT)
+                .divide(BigDecimal.valueOf(sum), new MathContext(5))
                 .stripTrailingZeros()
                 .toPlainString();
     }

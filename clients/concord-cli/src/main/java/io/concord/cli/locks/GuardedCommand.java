@@ -3,6 +3,7 @@ package io.concord.cli.locks;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.DurationText;
 import io.concord.cli.console.ExitCodes;
+import io.concord.cli.console.StandardInput;
 import io.concord.cli.console.TerminalCommand;
 import io.concord.cli.remote.AccessOptions;
 import io.concord.cli.remote.JavaClient;
@@ -95,6 +96,12 @@ abstract class GuardedCommand extends TerminalCommand {
 
     /** Asks for the lock of this kind. {@code cancel} withdraws the request. */
     abstract CompletableFuture<HeldLock> acquire(Concord client, Ttl lease, String lockName, Duration maxWait);
+
+    @Override
+    public void readFrom(StandardInput ofCommand) {
+        super.readFrom(ofCommand);
+        access.readFrom(ofCommand);
+    }
 
     @Override
     public Integer call() {

@@ -1,6 +1,7 @@
 package io.concord.cli.remote;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.cli.console.InputFile;
 import io.concord.transport.Tls;
 import java.io.EOFException;
 import java.io.IOException;
@@ -21,6 +22,8 @@ import javax.net.ssl.SSLContext;
  * @param timeout maximum time that a command waits for the cluster, including all attempts
  */
 public record Access(List<URI> endpoints, Optional<String> token, Optional<Path> authorities, Duration timeout) {
+    static final String CERTIFICATES = "the certificates to trust";
+
     public Access {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
@@ -39,15 +42,20 @@ public record Access(List<URI> endpoints, Optional<String> token, Optional<Path>
      * @throws CommandFailure if their file cannot be used
      */
     Optional<SSLContext> tls() {
-        return authorities.map(file -> {
-            try {
-                return Tls.trusting(file);
-            } catch (EOFException e) {
-                throw CommandFailure.local("there is no certificate in " + file, e);
-            } catch (IOException | GeneralSecurityException e) {
-                throw CommandFailure.unreadable("the certificates to trust", file, e);
-            }
-        });
+        return authorities.map(file -> trusting(file, InputFile.of(file)));
+    }
+
+    /** @param origin the file as the user named it */
+    static SSLContext trusting(Path file, InputFile origin) {
+        try {
+            // Tls reads without a limit.
+            InputFile.of(file).bytes(AccessFiles.CERTIFICATES_BYTES_MAX, AccessFiles.CERTIFICATES_LIMIT);
+            return Tls.trusting(file);
+        } catch (EOFException e) {
+            throw CommandFailure.local("there is no certificate in " + origin.name(), e);
+        } catch (IOException | GeneralSecurityException e) {
+            throw origin.unreadable(CERTIFICATES, e);
+        }
     }
 
     /** Omits the token. */

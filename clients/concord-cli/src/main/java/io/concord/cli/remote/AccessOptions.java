@@ -2,6 +2,7 @@ package io.concord.cli.remote;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.DurationText;
+import io.concord.cli.console.StandardInput;
 import io.concord.core.protocol.client.EndpointAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -41,7 +42,10 @@ public final class AccessOptions {
                     "Bearer token. Other users of this machine can see it here: prefer $CONCORD_TOKEN or --token-file.")
     private @Nullable String token;
 
-    @Option(names = "--token-file", paramLabel = "FILE", description = "File that contains the token.")
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "File that contains the token; - for standard input.")
     private @Nullable Path tokenFile;
 
     @Option(
@@ -64,6 +68,7 @@ public final class AccessOptions {
             description = "Maximum time to wait for the cluster (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ofSeconds(10);
 
+    private AccessFiles files = new AccessFiles(new StandardInput(System.in));
     private @Nullable RemoteCluster cluster;
 
     public AccessOptions() {
@@ -74,13 +79,18 @@ public final class AccessOptions {
         this.environment = Map.copyOf(environment);
     }
 
+    /** Sets the input that {@code -} stands for. */
+    public void readFrom(StandardInput standardInput) {
+        files = new AccessFiles(standardInput);
+    }
+
     /**
      * Returns the options, completed from the profile and the environment.
      *
      * @throws CommandFailure if there is no endpoint, a value is invalid, or a file cannot be read
      */
     public Access access() {
-        var profiles = ProfileFile.at(environment);
+        var profiles = ProfileFile.at(environment, files);
         var named = Optional.ofNullable(profile).or(() -> Optional.ofNullable(environment.get("CONCORD_PROFILE")));
         var ofProfile =
                 SettingSource.profile(named.map(profiles::required).orElseGet(() -> profiles.find(DEFAULT_PROFILE)));
@@ -94,8 +104,8 @@ public final class AccessOptions {
         var trusted = named.isPresent() || isOwn(found, ofProfile) ? sources : List.of(options(), variables);
         return new Access(
                 found,
-                trusted.stream().flatMap(source -> source.token().stream()).findFirst(),
-                first(sources, "ca-file").map(Path::of),
+                trusted.stream().flatMap(source -> source.token(files).stream()).findFirst(),
+                first(sources, "ca-file").map(Path::of).map(files::certificates),
                 timeout);
     }
 

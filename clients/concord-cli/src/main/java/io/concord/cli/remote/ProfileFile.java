@@ -1,7 +1,6 @@
 package io.concord.cli.remote;
 
 import io.concord.cli.console.CommandFailure;
-import io.concord.core.format.SavedText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -22,13 +21,13 @@ import java.util.TreeSet;
 record ProfileFile(Path file, Properties values) {
     private static final Set<String> KEYS = Set.of("endpoints", "token", "token-file", "ca-file");
 
-    static ProfileFile at(Map<String, String> environment) {
+    static ProfileFile at(Map<String, String> environment, AccessFiles files) {
         var given = Optional.ofNullable(environment.get("CONCORD_PROFILES")).map(Path::of);
         var file = given.orElseGet(() -> standard(environment));
         var values = new Properties();
         if (given.isPresent() || Files.exists(file)) {
             try {
-                values.load(new StringReader(SavedText.read(file)));
+                values.load(new StringReader(files.text("the profiles", file)));
             } catch (IOException | IllegalArgumentException e) {
                 throw CommandFailure.unreadable("the profiles", file, e);
             }

@@ -1,10 +1,9 @@
 package io.concord.cli.remote;
 
 import io.concord.cli.console.CommandFailure;
-import jakarta.json.Json;
-import jakarta.json.JsonException;
+import io.concord.cli.console.JsonValues;
 import jakarta.json.JsonObject;
-import java.io.StringReader;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.util.Optional;
@@ -31,9 +30,9 @@ public record RemoteAnswer(URI endpoint, int status, HttpHeaders headers, String
      * @throws CommandFailure if it is not a JSON object
      */
     public JsonObject json() {
-        try (var reader = Json.createReader(new StringReader(text))) {
-            return reader.readObject();
-        } catch (JsonException e) {
+        try {
+            return JsonValues.object(text);
+        } catch (IOException e) {
             throw CommandFailure.local(endpoint + " did not answer with JSON; is it the right address?", e);
         }
     }

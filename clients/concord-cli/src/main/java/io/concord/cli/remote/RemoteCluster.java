@@ -112,11 +112,13 @@ public final class RemoteCluster {
     }
 
     private HttpResponse<InputStream> streamed(Request request, List<URI> endpoints) {
+        RequestCheck.require(request);
         var plan = among(endpoints);
         return connection.open(request, plan, new FailureReport(request, plan), idleMax);
     }
 
     private RemoteAnswer whole(Request request, Plan plan) {
+        RequestCheck.require(request);
         var response = connection.send(request, plan, new FailureReport(request, plan));
         return new RemoteAnswer(originOf(response.uri()), response.statusCode(), response.headers(), response.body());
     }

@@ -4,6 +4,7 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.console.ResultCommand;
+import io.concord.cli.console.StandardInput;
 import io.concord.cli.console.Terminal;
 import io.concord.transport.Request;
 import jakarta.json.JsonObject;
@@ -17,6 +18,12 @@ import picocli.CommandLine.Mixin;
 public abstract class RemoteCommand extends ResultCommand {
     @Mixin
     private AccessOptions access = new AccessOptions();
+
+    @Override
+    public void readFrom(StandardInput ofCommand) {
+        super.readFrom(ofCommand);
+        access.readFrom(ofCommand);
+    }
 
     protected AccessOptions access() {
         return access;

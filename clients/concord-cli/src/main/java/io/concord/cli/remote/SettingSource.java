@@ -1,16 +1,12 @@
 package io.concord.cli.remote;
 
 import io.concord.cli.console.CommandFailure;
-import io.concord.core.format.SavedText;
 import io.concord.core.protocol.client.BearerToken;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param values by the names in this source
  */
 record SettingSource(UnaryOperator<String> naming, Map<String, ? extends @Nullable Object> values) {
-    /** Tokens from pipes such as {@code /dev/stdin}, which can be read only once. */
-    private static final Map<Path, String> PIPED = new ConcurrentHashMap<>();
-
     static SettingSource options(Map<String, ? extends @Nullable Object> given) {
         return new SettingSource(key -> "--" + key, given);
     }
@@ -55,24 +48,15 @@ record SettingSource(UnaryOperator<String> naming, Map<String, ? extends @Nullab
      *
      * @throws CommandFailure if both settings are given, or the token is invalid or cannot be read
      */
-    Optional<String> token() {
+    Optional<String> token(AccessFiles files) {
         var file = text("token-file").map(Path::of);
         if (file.isPresent() && text("token").isPresent()) {
             throw CommandFailure.usage(
                     "give " + naming.apply("token") + " or " + naming.apply("token-file") + ", not both");
         }
         return file.isPresent()
-                ? file.map(path ->
-                        Files.isRegularFile(path) ? read(path) : PIPED.computeIfAbsent(path, SettingSource::read))
+                ? file.map(path -> checked(files.text("the token", path), "the token file " + path))
                 : text("token").map(token -> checked(token, naming.apply("token")));
-    }
-
-    private static String read(Path file) {
-        try {
-            return checked(SavedText.read(file), "the token file " + file);
-        } catch (IOException e) {
-            throw CommandFailure.unreadable("the token", file, e);
-        }
     }
 
     private static String checked(String text, String source) {

@@ -47,7 +47,7 @@ final class PutRuleCommand extends ChangeCommand {
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "File with the rule as JSON, instead of these options.")
+            description = "File with the rule as JSON, instead of these options; - for standard input.")
     private @Nullable Path file;
 
     @Option(
@@ -72,7 +72,7 @@ final class PutRuleCommand extends ChangeCommand {
             if (described) {
                 throw usage("give --file, or --group, --subject, --anybody and --grant, not both");
             }
-            return JsonValues.checked("the rule", file);
+            return JsonValues.checked("the rule", input(file));
         }
         if (grants.isEmpty() || (groups.isEmpty() && subjects.isEmpty() && !anybody)) {
             throw usage("a rule needs --grant, and --group, --subject or --anybody to grant it to");

@@ -92,7 +92,7 @@ public final class NamespaceCommand extends CommandGroup {
         @Option(
                 names = "--file",
                 paramLabel = "FILE",
-                description = "File with the namespace as JSON, instead of these options.")
+                description = "File with the namespace as JSON, instead of these options; - for standard input.")
         private @Nullable Path file;
 
         @Option(names = "--must-be-new", description = "Fail if the namespace exists.")
@@ -110,7 +110,7 @@ public final class NamespaceCommand extends CommandGroup {
             if (!options.isEmpty()) {
                 throw usage("give --file, or --default-ttl, --max-entries and --max-bytes, not both");
             }
-            return JsonValues.checked("the namespace", file);
+            return JsonValues.checked("the namespace", input(file));
         }
 
         @Override

@@ -1,8 +1,9 @@
 package io.concord.cli.store;
 
-import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.cli.console.InputFile;
 import io.concord.cli.console.JsonValues;
+import io.concord.cli.console.NodeLimits;
 import io.concord.cli.flags.PlainPut;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.core.model.Namespace;
@@ -11,9 +12,7 @@ import io.concord.core.protocol.QueryParameters;
 import io.concord.transport.Request;
 import jakarta.json.Json;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,9 +35,7 @@ public final class PutCommand extends ChangeCommand {
     private static final int CREATED = 201;
     private static final String PLAIN_TEXT = "text/plain";
 
-    private static final Path STANDARD_INPUT = Path.of("standard input");
-
-    private final InputStream input;
+    private static final String VALUE_LIMIT = "at most, and 1048576 by default (concord.limits.value-bytes-max)";
 
     @Mixin
     private NamespaceOption namespace = new NamespaceOption();
@@ -56,7 +53,7 @@ public final class PutCommand extends ChangeCommand {
             description = "Value to store (default: standard input).")
     private @Nullable String value;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "File with the value.")
+    @Option(names = "--file", paramLabel = "FILE", description = "File with the value; - for standard input.")
     private @Nullable Path file;
 
     @Option(
@@ -84,10 +81,6 @@ public final class PutCommand extends ChangeCommand {
 
     @ArgGroup
     private Condition condition = new Condition();
-
-    public PutCommand(InputStream input) {
-        this.input = input;
-    }
 
     /** The condition for storing the value. */
     static final class Condition {
@@ -139,22 +132,19 @@ public final class PutCommand extends ChangeCommand {
         if (value != null && file != null) {
             throw usage("give VALUE or --file, not both");
         }
-        try {
-            if (value != null) {
-                return value.getBytes(StandardCharsets.UTF_8);
-            }
-            return file != null ? Files.readAllBytes(file) : piped();
-        } catch (IOException e) {
-            throw CommandFailure.unreadable("the value", file == null ? STANDARD_INPUT : file, e);
-        }
+        return value != null ? value.getBytes(StandardCharsets.UTF_8) : read(input(file));
     }
 
-    /** Reads standard input. Empty input is refused: it nearly always comes from a variable of a script that was not set. */
-    private byte[] piped() throws IOException {
-        byte[] bytes = input.readAllBytes();
-        if (bytes.length == 0) {
-            throw usage("VALUE is missing and standard input is empty; store an empty value with ''");
+    /** Empty standard input is refused: it nearly always comes from a command that failed, or a variable that was not set. */
+    private byte[] read(InputFile source) {
+        try {
+            byte[] bytes = source.bytes(NodeLimits.VALUE_BYTES_MAX, VALUE_LIMIT);
+            if (bytes.length == 0 && InputFile.isDash(source.path())) {
+                throw usage("VALUE is missing and standard input is empty; store an empty value with ''");
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw source.unsendable("the value", e);
         }
-        return bytes;
     }
 }

@@ -4,16 +4,13 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.ChangeCommand;
-import io.concord.core.format.SavedText;
+import io.concord.cli.remote.RemoteAnswer;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
-import jakarta.json.Json;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import jakarta.json.JsonObject;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,67 +24,65 @@ import picocli.CommandLine.Parameters;
                     + "'else'.",
             "  {\"compare\":[{\"key\":\"a\",\"target\":\"value\",\"relation\":\"=\",\"value\":1}],",
             "   \"then\":[{\"op\":\"put\",\"key\":\"a\",\"value\":2}],\"else\":[{\"op\":\"get\",\"key\":\"a\"}]}",
-            "Entries that 'get' or 'list --values' printed with '--output json' are put back, if none has changed since."
+            "Entries that 'get' or 'list --values' printed with '--output json' are put back, if none has changed since.",
+            "To load entries that do not exist, use 'concord import'."
         },
-        exitCodeList = {"0:success, with either branch", "7:the namespace or lease does not exist"})
+        exitCodeList = {
+            "0:success, with either branch",
+            ExitCodes.REFUSED_TEXT + ", entries were not put back, or with --must-succeed a comparison failed",
+            "7:the namespace or lease does not exist"
+        })
 public final class TransactionCommand extends ChangeCommand {
-    private static final Path STANDARD_INPUT = Path.of("standard input");
-
-    private final InputStream input;
-
     @Mixin
     private WriteOptions options = new WriteOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "File with the JSON (default: standard input).")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "File with the JSON (default: -, which is standard input).")
     private @Nullable Path file;
 
     @Option(names = "--dry-run", description = "Print the result without changing anything.")
     private boolean dryRun;
 
-    public TransactionCommand(InputStream input) {
-        this.input = input;
-    }
+    @Option(names = "--must-succeed", description = "End with 4 if a comparison fails. The steps of 'else' still run.")
+    private boolean mustSucceed;
 
     @Override
     public Integer call() {
-        var request = options.on(Request.post(Routes.TRANSACTIONS)).json(text());
-        print(send(dryRun ? request.with(QueryParameters.DRY_RUN, true) : request)
-                .text());
-        return ExitCodes.OK;
-    }
-
-    /** Returns the transaction. Entries become the puts of one: several with a line each, or one that an editor has formatted. */
-    private static String transaction(byte[] bytes) throws IOException {
-        var lines =
-                SavedText.decode(bytes).lines().filter(line -> !line.isBlank()).toList();
-        if (!lines.isEmpty() && isEntry(lines.get(0))) {
-            return puts(lines);
+        var transaction = TransactionText.read(input(file));
+        var answer = send(transaction);
+        print(answer.text());
+        var outcome = answer.json();
+        if (outcome.getBoolean("succeeded", true)) {
+            return ExitCodes.OK;
         }
-        var text = JsonValues.checked(bytes);
-        return isEntry(text) ? puts(List.of(text)) : text;
-    }
-
-    private static String puts(List<String> entries) throws IOException {
-        var puts = Json.createArrayBuilder();
-        for (var entry : entries) {
-            puts.add(Json.createObjectBuilder(JsonValues.object(entry)).add("op", "put"));
+        if (transaction.isOfEntries()) {
+            throw new CommandFailure(
+                    ExitCodes.REFUSED,
+                    "nothing was written, because an entry was changed or deleted since it was read"
+                            + TransactionText.USE_IMPORT);
         }
-        return Json.createObjectBuilder().add("then", puts).build().toString();
+        terminal().warn("a comparison failed, so " + consequence(outcome));
+        return mustSucceed ? ExitCodes.REFUSED : ExitCodes.OK;
     }
 
-    private static boolean isEntry(String text) {
+    private RemoteAnswer send(TransactionText transaction) {
+        var request = options.on(Request.post(Routes.TRANSACTIONS)).json(transaction.json());
         try {
-            return JsonValues.object(text).containsKey("key");
-        } catch (IOException e) {
-            return false;
+            return send(dryRun ? request.with(QueryParameters.DRY_RUN, true) : request);
+        } catch (CommandFailure e) {
+            if (transaction.isOfEntries() && e.is(ErrorCode.TOO_LARGE)) {
+                throw new CommandFailure(e.exitCode(), e.getMessage() + TransactionText.USE_IMPORT);
+            }
+            throw e;
         }
     }
 
-    private String text() {
-        try {
-            return transaction(file == null ? input.readAllBytes() : Files.readAllBytes(file));
-        } catch (IOException e) {
-            throw CommandFailure.unreadable("the transaction", file == null ? STANDARD_INPUT : file, e);
-        }
+    private String consequence(JsonObject outcome) {
+        var words = "the steps of 'then' " + (dryRun ? "would not run" : "did not run");
+        return JsonValues.objects(outcome, "outcomes").isEmpty()
+                ? words
+                : words + "; those of 'else' " + (dryRun ? "would" : "did");
     }
 }

@@ -94,7 +94,7 @@ final class CreateTokenCommand extends ChangeCommand {
                         ? given
                         : new Access(
                                 given.endpoints(),
-                                Optional.of(SecretProof.of(secretFile, cluster, Instant.now())),
+                                Optional.of(SecretProof.of(input(secretFile), cluster, Instant.now())),
                                 given.authorities(),
                                 given.timeout()));
     }

@@ -1,7 +1,6 @@
 package io.concord.cli.tokens;
 
-import io.concord.cli.console.CommandFailure;
-import io.concord.core.format.SavedText;
+import io.concord.cli.console.InputFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,16 +15,24 @@ public final class SecretProof {
     private static final String HMAC = "HmacSHA256";
     private static final String HEADER = "{\"typ\":\"concord-secret+jwt\",\"alg\":\"HS256\"}";
     private static final String PURPOSE = "concord administrator 1";
+    private static final int SECRET_BYTES_MAX = 1 << 20;
 
     private SecretProof() {}
 
     /** Returns the proof as a bearer token for the cluster with this name. */
     public static String of(Path file, String cluster, Instant now) {
+        return of(InputFile.of(file), cluster, now);
+    }
+
+    static String of(InputFile file, String cluster, Instant now) {
         try {
-            var payload = "{\"aud\":\"" + cluster + "\",\"iat\":" + now.getEpochSecond() + "}";
-            return proof(SavedText.read(file).strip(), payload);
+            var secret = file.text(SECRET_BYTES_MAX, "for a secret").strip();
+            if (secret.isEmpty()) {
+                throw new IOException("the file is empty");
+            }
+            return proof(secret, "{\"aud\":\"" + cluster + "\",\"iat\":" + now.getEpochSecond() + "}");
         } catch (IOException e) {
-            throw CommandFailure.unreadable("the secret", file, e);
+            throw file.unreadable("the secret", e);
         }
     }
 

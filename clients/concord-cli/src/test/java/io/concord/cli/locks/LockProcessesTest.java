@@ -97,13 +97,14 @@ class LockProcessesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/dev/stdin", "<(echo $CONCORD_TOKEN)"})
+    @ValueSource(strings = {"-", "/dev/stdin", "<(echo $CONCORD_TOKEN)"})
     void the_token_can_come_from_a_pipe(String file) throws Exception {
         write("caller", """
                 echo "$CONCORD_TOKEN" | env -u CONCORD_TOKEN "$BIN/concord" lock $NAME --token-file %s -- sh -c 'exit 9'
                 """.formatted(file));
 
         assertThat(exitCode(start("bash caller"))).isEqualTo(9);
+        assertThat(printed()).doesNotContain("named pipe");
         assertThat(isFree()).isTrue();
     }
 
