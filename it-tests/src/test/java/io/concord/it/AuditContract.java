@@ -153,6 +153,26 @@ abstract class AuditContract {
     }
 
     @Test
+    void an_import_its_undo_and_a_purge_are_recorded_with_their_keys_but_without_values() throws IOException {
+        var entries = "{\"entries\":[{\"key\":\"config/audited\",\"value\":\"" + SECRET + "\"}]}";
+
+        long commit = Client.revision(client("writer-6", TokenGroup.WRITER).sendJson("POST", "/v1/import", entries));
+        client("writer-7", TokenGroup.WRITER).post("/v1/undo?revision=" + commit);
+        client("root-5", TokenGroup.ADMIN).send("DELETE", "/v1/history?key=config/audited", null);
+        client("reader-4", TokenGroup.READER).post("/v1/undo?revision=" + commit);
+
+        var imported = line(of("writer-6", "allowed")).getJsonArray("writes").getJsonObject(0);
+        var undone = line(of("writer-7", "allowed")).getJsonArray("writes").getJsonObject(0);
+        var purged = line(of("root-5", "allowed")).getJsonArray("writes").getJsonObject(0);
+        assertThat(List.of(imported, undone, purged))
+                .allSatisfy(write ->
+                        assertThat(write.toString()).contains("config/audited").doesNotContain(SECRET))
+                .extracting(write -> write.getString("operation"))
+                .containsExactly("import", "undo-commit", "purge-history");
+        assertThat(line(of("reader-4", "refused")).getString("query.revision")).isEqualTo(Long.toString(commit));
+    }
+
+    @Test
     void each_write_of_a_batch_is_recorded() throws IOException {
         var writer = client("writer-2", TokenGroup.WRITER);
         var operations = new ArrayList<BatchOperation>();

@@ -32,6 +32,7 @@ final class FuzzRequests {
             "If-Match",
             "If-None-Match",
             "Idempotency-Key",
+            "Concord-Reason",
             "Accept",
             "Accept-Encoding",
             "Range",

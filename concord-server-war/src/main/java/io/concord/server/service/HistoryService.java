@@ -3,19 +3,24 @@ package io.concord.server.service;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.command.Edit;
+import io.concord.core.command.Edited;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.history.KeptChange;
 import io.concord.core.history.Scope;
 import io.concord.core.model.EntryName;
+import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Past;
 import io.concord.core.state.Preview;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Reads the history and tries edits on behalf of a caller. {@link StoreService#write} carries an edit out. */
 public record HistoryService(StoreService store) {
+    private static final List<Permission> ANY_ENTRY = List.of(Permission.anything(Verb.READ));
+
     /** Returns the permission to see the versions of a scope: that for its entries. */
     public static Permission reading(Scope scope) {
         return EditPermissions.on(Verb.READ, scope);
@@ -61,32 +66,48 @@ public record HistoryService(StoreService store) {
 
     /** Returns the undo of a whole commit. Fails if the history lacks a part of it, or if the caller may not read a part. */
     public CompletionStage<Edit> undoOf(Caller caller, long revision, Deadline deadline) {
-        return store.read(caller, List.of(Permission.anything(Verb.READ)), deadline)
-                .thenApply(view -> {
-                    var changes = pastOf(view).changesOf(revision);
-                    requireReached(view, revision);
-                    var names = changes.stream().map(KeptChange::name).toList();
-                    // The usual refusal would name a key that the caller may not know of.
-                    if (!names.stream().allMatch(name -> mayRead(caller, view, name))) {
-                        caller.auditRecord().decided(Verb.READ, false);
-                        throw new RequestFailure(
-                                ErrorCode.FORBIDDEN,
-                                "commit " + revision + " has changed entries that no rule lets '" + caller.author()
-                                        + "' read");
-                    }
-                    if (changes.isEmpty()
-                            || changes.size() < changes.get(0).stamp().size()) {
-                        throw new RequestFailure(
-                                ErrorCode.COMPACTED,
-                                "the history has "
-                                        + (changes.isEmpty()
-                                                ? "no change"
-                                                : "only " + changes.size() + " of the "
-                                                        + changes.get(0).stamp().size() + " changes")
-                                        + " of commit " + revision
-                                        + ": it is too old, or no policy keeps its keys. Nothing was undone");
-                    }
-                    return new Edit.UndoCommit(revision, names);
-                });
+        return store.read(caller, ANY_ENTRY, deadline).thenApply(view -> undoOf(caller, revision, view));
+    }
+
+    /** Takes a whole commit back, at most once. Fails like {@link #undoOf} and like {@link StoreService#write}. */
+    public CompletionStage<Reply> undo(WriteContext write, long revision) {
+        var caller = write.caller();
+        return store.read(caller, ANY_ENTRY, write.deadline()).thenCompose(view -> {
+            // The history may have dropped the commit since an earlier attempt took it back. A refusal would then be
+            // untrue.
+            var earlier = view.outcomeOf(caller.author(), write.requestId())
+                    .filter(outcome -> outcome instanceof Edited && outcome.revision() > revision);
+            return earlier.isPresent() && !isWhole(view.past().changesOf(revision))
+                    ? CompletableFuture.completedFuture(new Reply(earlier.get(), true))
+                    : store.write(write, undoOf(caller, revision, view));
+        });
+    }
+
+    private Edit undoOf(Caller caller, long revision, KeyspaceView view) {
+        var changes = pastOf(view).changesOf(revision);
+        requireReached(view, revision);
+        var names = changes.stream().map(KeptChange::name).toList();
+        // The usual refusal would name a key that the caller may not know of.
+        if (!names.stream().allMatch(name -> mayRead(caller, view, name))) {
+            caller.auditRecord().decided(Verb.READ, false);
+            throw new RequestFailure(
+                    ErrorCode.FORBIDDEN,
+                    "commit " + revision + " has changed entries that no rule lets '" + caller.author() + "' read");
+        }
+        if (!isWhole(changes)) {
+            var kept = changes.isEmpty()
+                    ? "no change"
+                    : "only " + changes.size() + " of the "
+                            + changes.get(0).stamp().size() + " changes";
+            throw new RequestFailure(
+                    ErrorCode.COMPACTED,
+                    "the history has " + kept + " of commit " + revision
+                            + ": it is too old, or no policy keeps its keys. Nothing was undone");
+        }
+        return new Edit.UndoCommit(revision, names);
+    }
+
+    private static boolean isWhole(List<KeptChange> changes) {
+        return !changes.isEmpty() && changes.size() >= changes.get(0).stamp().size();
     }
 }

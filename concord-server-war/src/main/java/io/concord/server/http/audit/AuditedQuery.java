@@ -7,12 +7,17 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The query parameters that the audit log records: those that name namespaces, entries, ranges, tags and leases. */
+/** The query parameters that the audit log records: those that name namespaces, entries, ranges, tags, leases and revisions. */
 record AuditedQuery(Map<String, String> names) {
     private static final Set<String> KNOWN = Set.of(
             QueryParameters.NAMESPACE,
             QueryParameters.KEY,
             QueryParameters.PREFIX,
+            QueryParameters.FROM,
+            QueryParameters.TO,
+            QueryParameters.TO_NAMESPACE,
+            QueryParameters.PRUNE,
+            QueryParameters.REVISION,
             QueryParameters.TAG,
             QueryParameters.LEASE);
 

@@ -43,7 +43,8 @@ public final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Admin
             return data.accept(this);
         }
         if (outcome instanceof Edited edited) {
-            return edited(edited).add("type", "edited").build();
+            // The numbers are nested, because other outcomes have a boolean with the name "created".
+            return head("edited", edited).add("changes", edited(edited)).build();
         }
         return outcome instanceof Refusal refusal ? refused(refusal) : ((AdministrationOutcome) outcome).accept(this);
     }

@@ -5,6 +5,7 @@ import static io.concord.server.json.JsonFactory.JSON;
 import io.concord.core.command.Edit;
 import io.concord.core.command.Edited;
 import io.concord.core.operation.Refusal;
+import io.concord.core.operation.Reply;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.state.Preview;
 import io.concord.server.config.NodeConfig;
@@ -16,6 +17,7 @@ import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.HistoryService;
 import io.concord.server.service.StoreService;
+import io.concord.server.service.WriteContext;
 import jakarta.ws.rs.core.Response;
 import java.util.HashSet;
 import java.util.List;
@@ -50,9 +52,13 @@ public abstract class EditResource extends StoreResource {
             var deadline = requests.deadline(query);
             return edit -> history.preview(caller, edit, deadline).thenApply(this::previewed);
         }
-        var write = requests.context(request, query);
-        return edit -> carryOut(
-                write, edit, ABOUT, (Edited done) -> EntryResponses.json(OutcomeJson.edited(done), done.revision()));
+        var write = requests.write(request, query);
+        return edit -> store.write(write, edit).thenApply(reply -> answer(reply, write));
+    }
+
+    final Response answer(Reply reply, WriteContext write) {
+        return responses.answered(
+                reply, write, ABOUT, (Edited done) -> EntryResponses.json(OutcomeJson.edited(done), done.revision()));
     }
 
     /** Lists all differences. When the answer is full, the others have no values. */

@@ -1,6 +1,7 @@
 package io.concord.server.http.history;
 
 import io.concord.core.command.Edit;
+import io.concord.core.model.Escaped;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
@@ -18,6 +19,7 @@ import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -32,8 +34,8 @@ import java.util.concurrent.CompletionStage;
 @Path(Routes.IMPORT)
 @Dependent
 public class ImportResource extends EditResource {
-    /** Has room for base64, escapes and the names of members. */
-    private static final int BODY_BYTES_MAX = 3 * Limits.IMPORT_BYTES_MAX;
+    /** Has room for {@link Limits#IMPORT_BYTES_MAX} in base64. Open Liberty itself refuses a body of more than 16 MiB. */
+    private static final int BODY_BYTES_MAX = 15 * 1024 * 1024;
 
     private static final String ENTRIES = "entries";
     private static final Set<String> MEMBERS = Set.of("key", "value", "encoding", "contentType", "tags", "ttl");
@@ -58,7 +60,12 @@ public class ImportResource extends EditResource {
             try {
                 items.add(item(entry));
             } catch (RequestFailure | InvalidValueException e) {
-                throw RequestFailure.invalid("entry " + items.size() + " of the import is invalid: " + e.getMessage());
+                var key = entry.get("key") instanceof JsonString text
+                                && text.getString().length() <= Limits.KEY_BYTES_MAX
+                        ? " (key '" + Escaped.text(text.getString()) + "')"
+                        : "";
+                throw RequestFailure.invalid(
+                        "entries[" + items.size() + "]" + key + " of the import is invalid: " + e.getMessage());
             }
         }
         return editor.apply(new Edit.Import(Scopes.namespace(query), items, query.single(QueryParameters.PRUNE)));

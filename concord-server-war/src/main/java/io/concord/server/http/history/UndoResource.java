@@ -4,6 +4,7 @@ import io.concord.core.command.Edit;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.server.config.NodeConfig;
+import io.concord.server.http.requests.Query;
 import io.concord.server.service.HistoryService;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
@@ -35,13 +36,12 @@ public class UndoResource extends EditResource {
                 QueryParameters.REVISION,
                 QueryParameters.TO,
                 QueryParameters.UNCHANGED_SINCE);
-        var editor = editor(query);
         var commit = Scopes.commit(query);
         if (commit.isPresent()) {
             query.refuse(QueryParameters.TO, QueryParameters.UNCHANGED_SINCE);
-            return history.undoOf(caller(), commit.getAsLong(), requests.deadline(query))
-                    .thenCompose(editor);
+            return undoCommit(commit.getAsLong(), query);
         }
+        var editor = editor(query);
         var scope = Scopes.scope(query);
         long unchangedSince = query.revision(QueryParameters.UNCHANGED_SINCE, Long.MAX_VALUE);
         var to = Scopes.point(query, QueryParameters.TO);
@@ -57,5 +57,13 @@ public class UndoResource extends EditResource {
                     to.ifPresent(point -> Scopes.requireReached(view, point));
                     return editor.apply(undo);
                 });
+    }
+
+    private CompletionStage<Response> undoCommit(long revision, Query query) {
+        if (query.flag(QueryParameters.DRY_RUN)) {
+            return history.undoOf(caller(), revision, requests.deadline(query)).thenCompose(editor(query));
+        }
+        var write = requests.write(request, query);
+        return history.undo(write, revision).thenApply(reply -> answer(reply, write));
     }
 }
