@@ -29,6 +29,9 @@ info:
     **Unknown query parameters** get 400 `invalid-request`, so that a typing error is not ignored. The same holds for
     `If-Match`, `If-None-Match` and `If-Unmodified-Since` where an operation does not support them. A method that a path does
     not support gets 405 `method-not-allowed`, and the header `Allow` lists the supported ones.
+
+    **Generated clients** encode a `/` in a path, which the server refuses. For keys with `/`, use `putEntryByQuery`,
+    `getEntryByQuery`, `operateOnEntryByQuery` and `deleteEntries`. They take the key and the namespace in the query.
 servers:
   - url: /
     description: The node that serves this document
@@ -46,6 +49,12 @@ tags:
       rely on a lock alone.
   - name: transactions
     description: Comparisons and changes of several entries in one commit.
+  - name: bulk
+    description: Import, copy and move of many entries in one commit.
+  - name: history
+    description: |-
+      Earlier versions of entries, and undo. docs/history.md describes them. The keys are in the query, because a key can end
+      in any text.
   - name: batch
     description: Many operations in one request, for client libraries. docs/batch-format.md describes the binary format.
   - name: watch
@@ -81,6 +90,7 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
       responses:
         '200': { $ref: '#/components/responses/Entry' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -88,6 +98,8 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -103,6 +115,7 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
       responses:
         '200': { $ref: '#/components/responses/Entry' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -110,6 +123,8 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -131,6 +146,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       requestBody: { $ref: '#/components/requestBodies/Value' }
       responses:
         '200': { $ref: '#/components/responses/Replaced' }
@@ -172,6 +188,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -201,6 +218,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/DeletedEntry' }
         '204': { $ref: '#/components/responses/Deleted' }
@@ -214,6 +232,34 @@ paths:
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
         '504': { $ref: '#/components/responses/Timeout' }
+  /v1/value:
+    get:
+      operationId: getEntryByQuery
+      tags: [entries]
+      summary: Reads an entry with any key
+      x-concord-role: concord-reader
+      description: The same as `GET /v1/kv?key=`, for generated clients. The answer is never a list.
+      parameters:
+        - $ref: '#/components/parameters/keyToRead'
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/ifNoneMatchRead'
+        - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
+      responses:
+        '200': { $ref: '#/components/responses/Entry' }
+        '304': { $ref: '#/components/responses/NotModified' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
+        '412': { $ref: '#/components/responses/PreconditionFailed' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
   /v1/kv:
     get:
       operationId: getEntries
@@ -221,8 +267,8 @@ paths:
       summary: Reads an entry, or lists a range
       x-concord-role: concord-reader
       description: |
-        With `key`, the answer is this entry. Use `key` if a path cannot contain it, or if your client encodes slashes in a
-        path.
+        With `key`, the answer is this entry. Use `key` if a path cannot contain it. Generated clients expect a list here:
+        they read an entry with `getEntryByQuery`.
 
         Without `key`, the answer is a range of entries, in the order of their keys' bytes. By default it has all entries of
         the namespace. There are two formats:
@@ -243,6 +289,10 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
+        - $ref: '#/components/parameters/separator'
+        - $ref: '#/components/parameters/search'
+        - $ref: '#/components/parameters/countOnly'
       responses:
         '200': { $ref: '#/components/responses/EntryOrEntries' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -250,7 +300,8 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
-        '410': { $ref: '#/components/responses/Compacted' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -273,6 +324,10 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
+        - $ref: '#/components/parameters/separator'
+        - $ref: '#/components/parameters/search'
+        - $ref: '#/components/parameters/countOnly'
       responses:
         '200': { $ref: '#/components/responses/EntryOrEntries' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -280,7 +335,8 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
-        '410': { $ref: '#/components/responses/Compacted' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -303,6 +359,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       requestBody: { $ref: '#/components/requestBodies/Value' }
       responses:
         '200': { $ref: '#/components/responses/Replaced' }
@@ -344,6 +401,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -382,6 +440,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/DeletedSome' }
         '204': { $ref: '#/components/responses/Deleted' }
@@ -409,6 +468,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/RangeDeleted' }
         '400': { $ref: '#/components/responses/BadRequest' }
@@ -434,6 +494,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/RangeDeleted' }
         '400': { $ref: '#/components/responses/BadRequest' }
@@ -503,6 +564,7 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/NamespaceDestroyed' }
         '400': { $ref: '#/components/responses/BadKeyRequest' }
@@ -572,6 +634,7 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/NamespaceDestroyed' }
         '400': { $ref: '#/components/responses/BadKeyRequest' }
@@ -595,6 +658,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/RangeDeleted' }
         '400': { $ref: '#/components/responses/BadKeyRequest' }
@@ -622,6 +686,7 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
       responses:
         '200': { $ref: '#/components/responses/Entry' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -629,6 +694,8 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -643,6 +710,7 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
       responses:
         '200': { $ref: '#/components/responses/Entry' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -650,6 +718,8 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -670,6 +740,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       requestBody: { $ref: '#/components/requestBodies/Value' }
       responses:
         '200': { $ref: '#/components/responses/Replaced' }
@@ -710,6 +781,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -738,6 +810,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/DeletedEntry' }
         '204': { $ref: '#/components/responses/Deleted' }
@@ -781,6 +854,10 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
+        - $ref: '#/components/parameters/separator'
+        - $ref: '#/components/parameters/search'
+        - $ref: '#/components/parameters/countOnly'
       responses:
         '200': { $ref: '#/components/responses/EntryOrEntries' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -788,7 +865,8 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
-        '410': { $ref: '#/components/responses/Compacted' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -810,6 +888,10 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/ifNoneMatchRead'
         - $ref: '#/components/parameters/ifMatchRead'
+        - $ref: '#/components/parameters/revisionOfEntry'
+        - $ref: '#/components/parameters/separator'
+        - $ref: '#/components/parameters/search'
+        - $ref: '#/components/parameters/countOnly'
       responses:
         '200': { $ref: '#/components/responses/EntryOrEntries' }
         '304': { $ref: '#/components/responses/NotModified' }
@@ -817,7 +899,8 @@ paths:
         '401': { $ref: '#/components/responses/Unauthorized' }
         '403': { $ref: '#/components/responses/Forbidden' }
         '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
-        '410': { $ref: '#/components/responses/Compacted' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
         '412': { $ref: '#/components/responses/PreconditionFailed' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -839,6 +922,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       requestBody: { $ref: '#/components/requestBodies/Value' }
       responses:
         '200': { $ref: '#/components/responses/Replaced' }
@@ -879,6 +963,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/Sum' }
         '204': { $ref: '#/components/responses/Touched' }
@@ -916,6 +1001,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/DeletedSome' }
         '204': { $ref: '#/components/responses/Deleted' }
@@ -1020,6 +1106,7 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
       responses:
         '200': { $ref: '#/components/responses/LeaseRevoked' }
         '400': { $ref: '#/components/responses/BadKeyRequest' }
@@ -1746,6 +1833,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       requestBody: { $ref: '#/components/requestBodies/Transaction' }
       responses:
         '200': { $ref: '#/components/responses/Executed' }
@@ -1757,6 +1845,304 @@ paths:
         '412': { $ref: '#/components/responses/LockLost' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+        '507': { $ref: '#/components/responses/StorageFull' }
+  /v1/import:
+    post:
+      operationId: importEntries
+      tags: [bulk]
+      summary: Writes many entries in one commit
+      x-concord-role: concord-writer
+      description: |-
+        Entries that would not change keep their revision. A dry run needs only the role `concord-reader`.
+      parameters:
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/prune'
+        - $ref: '#/components/parameters/dryRun'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
+      requestBody: { $ref: '#/components/requestBodies/Import' }
+      responses:
+        '200': { $ref: '#/components/responses/Edited' }
+        '400': { $ref: '#/components/responses/BadEdit' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/EditNotFound' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '413': { $ref: '#/components/responses/EditTooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+        '507': { $ref: '#/components/responses/StorageFull' }
+  /v1/copy:
+    post:
+      operationId: copyEntries
+      tags: [bulk]
+      summary: Copies the entries of a prefix to another prefix in one commit
+      x-concord-role: concord-writer
+      description: |-
+        The copies have the content types, tags, times to live and leases of the originals. One commit changes at most 20,000
+        entries and writes at most 64 MiB. A dry run needs only the role `concord-reader`.
+      parameters:
+        - $ref: '#/components/parameters/prefixToCopy'
+        - $ref: '#/components/parameters/toPrefix'
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/toNamespace'
+        - $ref: '#/components/parameters/overwrite'
+        - $ref: '#/components/parameters/dryRun'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
+      responses:
+        '200': { $ref: '#/components/responses/Edited' }
+        '400': { $ref: '#/components/responses/BadEdit' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/EditNotFound' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '412': { $ref: '#/components/responses/EditConflict' }
+        '413': { $ref: '#/components/responses/EditTooLarge' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+        '507': { $ref: '#/components/responses/StorageFull' }
+  /v1/move:
+    post:
+      operationId: moveEntries
+      tags: [bulk]
+      summary: Moves the entries of a prefix to another prefix in one commit
+      x-concord-role: concord-writer
+      description: |-
+        As a copy, but the same commit deletes the originals. These deletions count towards the limit of entries.
+      parameters:
+        - $ref: '#/components/parameters/prefixToCopy'
+        - $ref: '#/components/parameters/toPrefix'
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/toNamespace'
+        - $ref: '#/components/parameters/overwrite'
+        - $ref: '#/components/parameters/dryRun'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
+      responses:
+        '200': { $ref: '#/components/responses/Edited' }
+        '400': { $ref: '#/components/responses/BadEdit' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/EditNotFound' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '412': { $ref: '#/components/responses/EditConflict' }
+        '413': { $ref: '#/components/responses/EditTooLarge' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+        '507': { $ref: '#/components/responses/StorageFull' }
+  /v1/history:
+    get:
+      operationId: listVersions
+      tags: [history]
+      summary: Lists the versions of a key, of a prefix or of one commit, the newest first
+      x-concord-role: concord-reader
+      x-concord-one-of: [key, prefix, revision]
+      description: |-
+        One of `key`, `prefix` and `revision` is required. Of a commit, the answer has the versions that the caller may read. A
+        page ends after `limit` versions or about 4 MiB of values.
+      parameters:
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/keyOfHistory'
+        - $ref: '#/components/parameters/prefixOfHistory'
+        - $ref: '#/components/parameters/commit'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/keysOnly'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200': { $ref: '#/components/responses/Versions' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    delete:
+      operationId: purgeHistory
+      tags: [history]
+      summary: Removes all versions of a key except the newest one
+      x-concord-role: concord-admin
+      description: |-
+        The recent commits up to the last change of the key are removed, too. Watches and cursors from before that change get
+        410. Backups keep the versions.
+      parameters:
+        - $ref: '#/components/parameters/keyToPurge'
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+      responses:
+        '200': { $ref: '#/components/responses/HistoryChanged' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+  /v1/history/policies:
+    get:
+      operationId: listHistoryPolicies
+      tags: [history]
+      summary: Lists the history policies, and shows the size of the history
+      x-concord-role: concord-admin
+      parameters:
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200': { $ref: '#/components/responses/HistoryPolicies' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+    put:
+      operationId: putHistoryPolicy
+      tags: [history]
+      summary: Sets how much history the keys of a prefix keep
+      x-concord-role: concord-admin
+      x-concord-one-of: [versions, age]
+      description: |-
+        At least one of `versions` and `age` is required. If several policies match a key, the one with the longest prefix
+        applies. Versions beyond the new policy are removed.
+      parameters:
+        - $ref: '#/components/parameters/prefixOfPolicy'
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/versions'
+        - $ref: '#/components/parameters/age'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+      responses:
+        '200': { $ref: '#/components/responses/HistoryChanged' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+        '507': { $ref: '#/components/responses/StorageFull' }
+    delete:
+      operationId: deleteHistoryPolicy
+      tags: [history]
+      summary: Deletes a history policy
+      x-concord-role: concord-admin
+      description: |-
+        The policy with the next shorter prefix then applies to its keys. Without one, their history is removed.
+      parameters:
+        - $ref: '#/components/parameters/prefixOfPolicy'
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+      responses:
+        '200': { $ref: '#/components/responses/HistoryChanged' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+  /v1/diff:
+    get:
+      operationId: listDifferences
+      tags: [history]
+      summary: Compares a key or a prefix at two points
+      x-concord-role: concord-reader
+      x-concord-one-of: [key, prefix]
+      description: |-
+        One of `key` and `prefix` is required, and `prefix` needs `from`. Entries differ in existence, value, content type or
+        tags. They are in the order of their keys, and all pages compare the same two states.
+      parameters:
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/keyOfHistory'
+        - $ref: '#/components/parameters/prefixOfHistory'
+        - $ref: '#/components/parameters/fromPoint'
+        - $ref: '#/components/parameters/toPoint'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/keysOnly'
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200': { $ref: '#/components/responses/Differences' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '410': { $ref: '#/components/responses/NotKept' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/undo:
+    post:
+      operationId: undo
+      tags: [history]
+      summary: Takes changes back in one new commit
+      x-concord-role: concord-writer
+      x-concord-one-of: [key, prefix, revision]
+      description: |-
+        - `key` alone takes back the newest change of this entry. A second undo takes back the first undo.
+        - `revision` takes back a whole commit, unless one of its entries has other contents by now.
+        - `key` or `prefix` with `to` returns the entries to their state at this point.
+
+        An undo deletes the entries that the changes have created. If it is refused, nothing changes. A dry run needs only
+        the role `concord-reader`.
+      parameters:
+        - $ref: '#/components/parameters/namespaceInQuery'
+        - $ref: '#/components/parameters/keyOfHistory'
+        - $ref: '#/components/parameters/prefixOfHistory'
+        - $ref: '#/components/parameters/commit'
+        - $ref: '#/components/parameters/undoTo'
+        - $ref: '#/components/parameters/unchangedSince'
+        - $ref: '#/components/parameters/dryRun'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
+      responses:
+        '200': { $ref: '#/components/responses/Edited' }
+        '400': { $ref: '#/components/responses/BadEdit' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/EditNotFound' }
+        '409': { $ref: '#/components/responses/UndoConflict' }
+        '410': { $ref: '#/components/responses/NotKept' }
+        '412': { $ref: '#/components/responses/EditConflict' }
+        '413': { $ref: '#/components/responses/EditTooLarge' }
         '422': { $ref: '#/components/responses/RequestIdReused' }
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
@@ -1776,6 +2162,7 @@ paths:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       requestBody: { $ref: '#/components/requestBodies/Batch' }
       responses:
         '200': { $ref: '#/components/responses/Batch' }
@@ -2094,6 +2481,7 @@ paths:
       x-concord-role: concord-admin
       parameters:
         - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/withHistory'
       responses:
         '200': { $ref: '#/components/responses/Backup' }
         '400': { $ref: '#/components/responses/BadRequest' }
@@ -2356,7 +2744,8 @@ components:
       required: true
       description: |
         The key, 1 to 1,024 bytes of UTF-8. It can contain slashes; write each as `/`. A key with an empty or dot segment, a
-        `/` at the end, a `;`, or an encoded `/`, `\` or `#` cannot stand in a path: send it as `?key=`.
+        `/` at the end, a `;`, or an encoded `/`, `\` or `#` cannot stand in a path: send it as `?key=`. Generated clients
+        encode each `/`, so they need `putEntryByQuery` and `getEntryByQuery` for such keys.
       schema:
         type: string
       example: greeting
@@ -2440,6 +2829,168 @@ components:
       schema:
         type: boolean
         default: false
+      example: true
+    separator:
+      name: separator
+      in: query
+      description: |-
+        Lists one level. Keys with this text after the prefix are counted in `folders` instead of listed. `limit` counts
+        entries and folders. Not allowed with `search`, `count-only` or `application/x-ndjson`.
+      schema: { type: string, minLength: 1 }
+      example: /
+    search:
+      name: search
+      in: query
+      description: |-
+        Lists the entries whose key or value contains this text, ignoring case. A request examines at most 10,000 entries or
+        about 4 MiB, so a page can be empty and have a `cursor`. Not allowed with `application/x-ndjson`.
+      schema: { type: string, minLength: 1 }
+      example: alice
+    countOnly:
+      name: count-only
+      in: query
+      description: Leaves `entries` empty. Not allowed with `application/x-ndjson`.
+      schema: { type: boolean }
+      example: true
+    keyToRead:
+      name: key
+      in: query
+      required: true
+      description: The key, 1 to 1,024 bytes of UTF-8
+      schema: { type: string }
+      example: hits
+    keyToPurge:
+      name: key
+      in: query
+      required: true
+      description: The key whose earlier versions are removed
+      schema: { type: string }
+      example: config/shop/password
+    revisionOfEntry:
+      name: revision
+      in: query
+      description: |-
+        Reads the entry as it was at this revision of the store. The answer is 404 if it did not exist then, and 410 if the
+        history does not reach that far. Not allowed for a range.
+      schema: { $ref: '#/components/schemas/Count' }
+      example: 1
+    keyOfHistory:
+      name: key
+      in: query
+      description: Selects one key. Not allowed together with `prefix`.
+      schema: { type: string }
+      example: config/shop/timeout
+    prefixOfHistory:
+      name: prefix
+      in: query
+      description: Selects the keys that begin with this text. An empty text selects all keys.
+      schema: { type: string }
+      example: config/shop/
+    commit:
+      name: revision
+      in: query
+      description: |-
+        Selects the changes of the commit with this revision, in all namespaces. Not allowed together with `namespace`, `key`
+        or `prefix`.
+      schema: { $ref: '#/components/schemas/Count' }
+      example: 1
+    fromPoint:
+      name: from
+      in: query
+      description: |-
+        The earlier state. Default for a key: before its last change up to `to`.
+      schema: { $ref: '#/components/schemas/Point' }
+      examples:
+        revision:
+          value: "1"
+        time:
+          value: '2126-11-30T02:15:00Z'
+    toPoint:
+      name: to
+      in: query
+      description: |-
+        The later state. Default: now.
+      schema: { $ref: '#/components/schemas/Point' }
+      examples:
+        revision:
+          value: "1"
+        time:
+          value: '2126-11-30T02:15:00Z'
+    undoTo:
+      name: to
+      in: query
+      description: The state to return to. Required with `prefix`, and not allowed with `revision`.
+      schema: { $ref: '#/components/schemas/Point' }
+      examples:
+        revision:
+          value: "1"
+        time:
+          value: '2126-11-30T02:15:00Z'
+    unchangedSince:
+      name: unchanged-since
+      in: query
+      description: The `revision` of a dry run. If a selected entry has changed after it, the answer is 412. Not allowed with `revision`.
+      schema: { $ref: '#/components/schemas/Count' }
+      example: 1
+    prefixOfPolicy:
+      name: prefix
+      in: query
+      required: true
+      description: The prefix of the policy. An empty text means all keys of the namespace.
+      schema: { type: string }
+      example: settings/
+    versions:
+      name: versions
+      in: query
+      description: |-
+        Number of versions to keep of each entry, including the newest one. 0 keeps no history. Default: no limit.
+      schema: { type: integer, minimum: 0 }
+      example: 20
+    age:
+      name: age
+      in: query
+      description: |-
+        How long to keep a version after it was replaced. Default: no limit.
+      schema: { type: string }
+      example: 30d
+    prune:
+      name: prune
+      in: query
+      description: Deletes the entries with this prefix that the body does not have. An empty text means all keys.
+      schema: { type: string }
+      example: config/shop/
+    prefixToCopy:
+      name: prefix
+      in: query
+      required: true
+      description: The prefix of the originals
+      schema: { type: string }
+      example: config/shop/
+    toPrefix:
+      name: to
+      in: query
+      required: true
+      description: The text that replaces `prefix` in each key
+      schema: { type: string }
+      example: config/store/
+    toNamespace:
+      name: to-namespace
+      in: query
+      description: |-
+        The namespace that receives the entries. Default: that of the originals.
+      schema: { type: string }
+      example: sessions
+    overwrite:
+      name: overwrite
+      in: query
+      description: Replaces entries that have other contents. Otherwise the answer is 412 if there is one.
+      schema: { type: boolean, default: false }
+      example: true
+    withHistory:
+      name: history
+      in: query
+      description: Adds the history and its policies. Releases without history cannot read such a backup.
+      schema: { type: boolean, default: false }
       example: true
     ttl:
       name: ttl
@@ -2914,6 +3465,14 @@ components:
         type: string
         pattern: '^[^;]+;[1-9][0-9]*$'
       example: nightly;17
+    reason:
+      name: Concord-Reason
+      in: header
+      description: |-
+        The reason for this write, which the history keeps: at most 1,024 bytes of UTF-8. Percent-encode `%` and all
+        characters outside ASCII.
+      schema: { type: string }
+      example: Ticket 4711, caf%C3%A9
     idempotencyKey:
       name: Idempotency-Key
       in: header
@@ -3030,17 +3589,21 @@ components:
       description: |-
         The value, at most `concord.limits.value-bytes-max` bytes (default: 1 MiB). It is stored with its `Content-Type`, by
         default `application/octet-stream`.
+      # Generated clients prefer application/json if it is listed, and would send the bytes as a JSON string. */* includes it.
       content:
+        application/octet-stream:
+          schema: { $ref: '#/components/schemas/Bytes' }
+          examples:
+            bytes:
+              summary: Two bytes, shown in base64
+              value: AAE=
         text/plain:
+          schema: { $ref: '#/components/schemas/Bytes' }
           examples:
             text:
               value: hello, world
-        application/json:
-          examples:
-            json:
-              value:
-                enabled: true
-        '*/*': {}
+        '*/*':
+          schema: { $ref: '#/components/schemas/Bytes' }
     NamespaceSettings:
       description: |-
         Limits and default time to live. A missing member means no limit or no default, also for an existing namespace.
@@ -3169,6 +3732,18 @@ components:
                 then:
                   - { op: get, key: accounts/a }
                   - { op: range, from: accounts/a, to: accounts/z }
+    Import:
+      description: At most 10,000 entries with 8 MiB of keys and values, in a body of at most 15 MiB
+      required: true
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/ImportRequest' }
+          examples:
+            configuration:
+              value:
+                entries:
+                  - { key: config/shop/timeout, value: 30s }
+                  - { key: config/shop/logo, value: AAE=, encoding: base64, contentType: image/png, tags: [shop], ttl: 1d }
     BeginRestore:
       required: true
       content:
@@ -3183,6 +3758,7 @@ components:
       required: true
       content:
         application/octet-stream:
+          schema: { $ref: '#/components/schemas/Bytes' }
           examples:
             greeting:
               summary: A backup with the namespace `default` and one entry
@@ -3204,6 +3780,7 @@ components:
       required: true
       content:
         application/vnd.concord.batch:
+          schema: { $ref: '#/components/schemas/Bytes' }
           examples:
             empty:
               summary: Executes no operation, and returns the time of the cluster
@@ -3228,9 +3805,12 @@ components:
         Concord-Tags: { $ref: '#/components/headers/Concord-Tags' }
         Expires: { $ref: '#/components/headers/Expires' }
       content:
-        '*/*': {}
+        '*/*':
+          schema: { $ref: '#/components/schemas/Bytes' }
     EntryOrEntries:
-      description: The value of the entry, a page of the range, or the whole range with one JSON object per line
+      description: |-
+        A page of the range, or the whole range with one JSON object per line. With `key`, the body is the value of the entry,
+        also if its content type is JSON.
       headers:
         ETag: { $ref: '#/components/headers/ETag' }
         Expires: { $ref: '#/components/headers/Expires' }
@@ -3263,14 +3843,11 @@ components:
             type: string
       content:
         application/json:
-          schema:
-            description: A page, or the value of an entry
-            anyOf:
-              - $ref: '#/components/schemas/Entries'
-              - description: The value, if it is JSON
+          schema: { $ref: '#/components/schemas/Entries' }
         application/x-ndjson:
           schema: { $ref: '#/components/schemas/Entry' }
-        '*/*': {}
+        '*/*':
+          schema: { $ref: '#/components/schemas/Bytes' }
     Replaced:
       description: The entry was replaced. The body is its previous value (`return=previous`).
       headers:
@@ -3284,7 +3861,8 @@ components:
         Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
         Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
       content:
-        '*/*': {}
+        '*/*':
+          schema: { $ref: '#/components/schemas/Bytes' }
     DeletedEntry:
       description: The entry was deleted. The body is its previous value (`return=previous`).
       headers:
@@ -3296,9 +3874,12 @@ components:
         Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
         Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
       content:
-        '*/*': {}
+        '*/*':
+          schema: { $ref: '#/components/schemas/Bytes' }
     DeletedSome:
-      description: The number of deleted entries, or with `key` and `return=previous` the previous value of the entry
+      description: |-
+        The number of deleted entries. With `key` and `return=previous`, the body is the previous value of the entry, also if
+        its content type is JSON.
       headers:
         Cache-Control: { $ref: '#/components/headers/Cache-Control' }
         Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
@@ -3316,12 +3897,9 @@ components:
             format: int64
       content:
         application/json:
-          schema:
-            description: The number of deleted entries, or the previous value of an entry
-            anyOf:
-              - $ref: '#/components/schemas/RangeDeleted'
-              - description: The value, if it is JSON
-        '*/*': {}
+          schema: { $ref: '#/components/schemas/RangeDeleted' }
+        '*/*':
+          schema: { $ref: '#/components/schemas/Bytes' }
     Sum:
       description: The new number
       headers:
@@ -3720,10 +4298,55 @@ components:
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Outcome' }
+    Versions:
+      description: A page of versions
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Versions' }
+    Differences:
+      description: A page of differences
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Differences' }
+    HistoryPolicies:
+      description: The policies
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/HistoryPolicies' }
+    HistoryChanged:
+      description: The history or its policies were changed
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/HistoryChanged' }
+    Edited:
+      description: The commit was made, or nothing had to change. A dry run has `differences`.
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Edited' }
     Batch:
       description: The outcomes of the operations, as docs/batch-format.md describes them
       content:
-        application/vnd.concord.batch: {}
+        application/vnd.concord.batch:
+          schema: { $ref: '#/components/schemas/Bytes' }
     Events:
       description: Events until the watcher disconnects, the token expires or the node stops
       headers:
@@ -3735,14 +4358,16 @@ components:
       content:
         text/event-stream:
           schema: { $ref: '#/components/schemas/Event' }
-        application/vnd.concord.watch: {}
+        application/vnd.concord.watch:
+          schema: { $ref: '#/components/schemas/Bytes' }
     Backup:
       description: The backup
       headers:
         Cache-Control: { $ref: '#/components/headers/Cache-Control' }
         Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
       content:
-        application/vnd.concord.backup: {}
+        application/vnd.concord.backup:
+          schema: { $ref: '#/components/schemas/Bytes' }
     RestoreProgress:
       description: "The progress; without `restore` if none is running"
       headers:
@@ -4061,6 +4686,108 @@ components:
           schema: { $ref: '#/components/schemas/Problem' }
           examples:
             compacted: { $ref: '#/components/examples/compacted' }
+    NotKept:
+      description: The history does not reach back far enough, or the store no longer has the revision of a cursor
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+        Concord-Revision:
+          description: Revision of the whole store; missing in a dry run, and if the node refused the request itself
+          schema: { type: integer, format: int64 }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            compacted: { $ref: '#/components/examples/compacted' }
+    UpgradeUnfinished:
+      description: The cluster keeps no history until its upgrade is finished
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+        Concord-Revision:
+          description: Revision of the whole store; missing in a dry run, and if the node refused the request itself
+          schema: { type: integer, format: int64 }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            upgrade-unfinished: { $ref: '#/components/examples/upgrade-unfinished' }
+    UndoConflict:
+      description: The earlier version has expired, its lease has ended, or the upgrade is not finished
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+        Concord-Revision:
+          description: Revision of the whole store; missing in a dry run, and if the node refused the request itself
+          schema: { type: integer, format: int64 }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            conflict: { $ref: '#/components/examples/conflict' }
+            upgrade-unfinished: { $ref: '#/components/examples/upgrade-unfinished' }
+    BadEdit:
+      description: The request is malformed, or a new key would be invalid
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+        Concord-Revision:
+          description: Revision of the whole store; missing in a dry run, and if the node refused the request itself
+          schema: { type: integer, format: int64 }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            invalid-request: { $ref: '#/components/examples/invalid-request' }
+            invalid-key: { $ref: '#/components/examples/invalid-key' }
+    EditNotFound:
+      description: The change to undo, a lease or the namespace does not exist
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+        Concord-Revision:
+          description: Revision of the whole store; missing in a dry run, and if the node refused the request itself
+          schema: { type: integer, format: int64 }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            not-found: { $ref: '#/components/examples/not-found' }
+            lease-not-found: { $ref: '#/components/examples/lease-not-found' }
+            namespace-not-found: { $ref: '#/components/examples/namespace-not-found' }
+    EditConflict:
+      description: An entry has changed in the meantime, or it exists with other contents. Nothing changed.
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+        Concord-Revision:
+          description: Revision of the whole store; missing in a dry run, and if the node refused the request itself
+          schema: { type: integer, format: int64 }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            precondition-failed: { $ref: '#/components/examples/precondition-failed' }
+    EditTooLarge:
+      description: The body or the commit is too large
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+        Concord-Revision:
+          description: Revision of the whole store; missing in a dry run, and if the node refused the request itself
+          schema: { type: integer, format: int64 }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            too-large: { $ref: '#/components/examples/too-large' }
     PreconditionFailed:
       description: The condition of the request is not met. `ETag` is the current revision, if the entry or rule exists.
       headers:
@@ -4497,6 +5224,131 @@ components:
         count: { type: integer, description: Number of entries in the whole range }
         entries: { type: array, items: { $ref: '#/components/schemas/Entry' } }
         cursor: { type: string, description: Send it as `cursor` to get the next page. The last page has none. }
+        folders:
+          description: With `separator`, the folders of this page, in the order of their prefixes' bytes
+          type: array
+          items: { $ref: '#/components/schemas/Folder' }
+        matches: { type: integer, description: 'With `search`, the number of entries that this request has found' }
+        examined: { type: integer, description: 'With `search`, the number of entries that this request has examined' }
+        next:
+          description: With `separator` or `search`, the key or folder with which the next page begins. Send it as `from` if the cursor gets 410.
+          type: string
+    Folder:
+      type: object
+      additionalProperties: false
+      required: [prefix, count]
+      properties:
+        prefix: { type: string, description: 'The common beginning of the keys, up to and including the separator' }
+        count: { type: integer, format: int64, description: 'Number of entries of the range in the folder, at any depth' }
+    Point:
+      description: A revision of the store, or a time (RFC 3339)
+      type: string
+    ChangeKind:
+      type: string
+      enum: [created, updated, deleted, expired]
+    Version:
+      description: A version of an entry. A deletion or an expiry has no `entry`.
+      type: object
+      additionalProperties: false
+      required: [namespace, key, kind, revision, time, author]
+      properties:
+        namespace: { type: string }
+        key: { type: string }
+        kind: { $ref: '#/components/schemas/ChangeKind' }
+        revision: { $ref: '#/components/schemas/Count' }
+        time: { type: string, format: date-time }
+        author: { type: string }
+        reason: { type: string, description: The `Concord-Reason` of the write }
+        entry: { $ref: '#/components/schemas/Entry' }
+    Versions:
+      description: A page of versions. `policy` is the one that applies to the key or prefix, if any.
+      type: object
+      additionalProperties: false
+      required: [revision, versions]
+      properties:
+        revision: { $ref: '#/components/schemas/Count' }
+        versions: { type: array, items: { $ref: '#/components/schemas/Version' } }
+        cursor: { type: string, description: Send it as `cursor` to get the next page. The last page has none. }
+        policy: { $ref: '#/components/schemas/HistoryPolicy' }
+    Difference:
+      description: An entry in two states. `before` or `after` is missing if the entry does not exist in that state.
+      type: object
+      additionalProperties: false
+      required: [namespace, key, kind]
+      properties:
+        namespace: { type: string }
+        key: { type: string }
+        kind: { $ref: '#/components/schemas/ChangeKind' }
+        before: { $ref: '#/components/schemas/Entry' }
+        after: { $ref: '#/components/schemas/Entry' }
+    Differences:
+      type: object
+      additionalProperties: false
+      required: [revision, differences]
+      properties:
+        revision: { $ref: '#/components/schemas/Count' }
+        differences: { type: array, items: { $ref: '#/components/schemas/Difference' } }
+        cursor: { type: string, description: Send it as `cursor` to get the next page. The last page has none. }
+    HistoryPolicy:
+      type: object
+      additionalProperties: false
+      required: [namespace, prefix]
+      properties:
+        namespace: { type: string }
+        prefix: { type: string }
+        versions: { type: integer, description: Number of versions to keep of each entry; missing for no limit }
+        age: { type: string, description: How long to keep a replaced version (ISO 8601); missing for no limit }
+    HistoryPolicies:
+      type: object
+      additionalProperties: false
+      required: [revision, policies, changes, bytes, bytesMax]
+      properties:
+        revision: { $ref: '#/components/schemas/Count' }
+        policies: { type: array, items: { $ref: '#/components/schemas/HistoryPolicy' } }
+        changes: { type: integer, format: int64, description: Number of changes in the history }
+        bytes: { type: integer, format: int64, description: Approximate memory of the history }
+        bytesMax: { type: integer, format: int64, description: Memory above which the oldest versions are removed }
+    HistoryChanged:
+      type: object
+      additionalProperties: false
+      required: [revision, existed, dropped]
+      properties:
+        revision: { $ref: '#/components/schemas/Count' }
+        existed: { type: boolean, description: 'Whether the policy existed before, or whether the key had a version' }
+        dropped: { type: integer, format: int64, description: Number of versions that were removed }
+    ImportRequest:
+      type: object
+      additionalProperties: false
+      required: [entries]
+      properties:
+        entries: { type: array, items: { $ref: '#/components/schemas/ImportedEntry' } }
+    ImportedEntry:
+      description: An entry to write. Its members mean the same as in a `put` of a transaction. Each key can occur once.
+      type: object
+      additionalProperties: false
+      required: [key, value]
+      properties:
+        key: { type: string }
+        value: { description: The value; a string if the encoding is text or base64 }
+        encoding: { type: string, enum: [text, json, base64] }
+        contentType: { type: string }
+        tags: { type: array, maxItems: 8, items: { type: string } }
+        ttl: { type: string }
+    Edited:
+      description: The numbers of entries that an undo, import, copy or move has changed or left as they were
+      type: object
+      additionalProperties: false
+      required: [revision, created, updated, deleted, unchanged]
+      properties:
+        revision: { $ref: '#/components/schemas/Count' }
+        created: { $ref: '#/components/schemas/Count' }
+        updated: { $ref: '#/components/schemas/Count' }
+        deleted: { $ref: '#/components/schemas/Count' }
+        unchanged: { $ref: '#/components/schemas/Count' }
+        differences:
+          description: Only in a dry run. After about 4 MiB of values, the entries have `bytes` and no `value`.
+          type: array
+          items: { $ref: '#/components/schemas/Difference' }
     RangeDeleted:
       type: object
       additionalProperties: false
@@ -4955,10 +5807,10 @@ components:
       required: [key, target]
       properties:
         key: { type: string }
-        namespace: { type: string, default: default }
+        namespace: { type: string, description: "Default: `default`" }
         target: { type: string, enum: [exists, value, revision, createRevision, version, lease] }
-        relation: { type: string, enum: ['=', '!=', '<', '>'], default: '=' }
-        operand: { type: [integer, boolean], description: "A boolean for the target `exists`, otherwise a number" }
+        relation: { type: string, enum: ['=', '!=', '<', '>'], description: "Default: `=`. Not allowed for the target `exists`." }
+        operand: { description: "A boolean for the target `exists`, otherwise a number" }
         value: { description: "The value to compare with, for the target `value`" }
         encoding: { type: string, enum: [text, json, base64] }
     Step:
@@ -4975,7 +5827,7 @@ components:
       properties:
         op: { type: string, enum: [put, delete, touch, increment, get, range, delete-range, delete-tagged] }
         key: { type: string }
-        namespace: { type: string, default: default }
+        namespace: { type: string, description: "Default: `default`, and for `delete-tagged` all namespaces" }
         value: { description: "The value, for a `put`" }
         encoding: { type: string, enum: [text, json, base64] }
         contentType: { type: string }
@@ -5015,7 +5867,7 @@ components:
           enum: [written, deleted, touched, incremented, found, listed, range-deleted, executed, namespace-ready,
             namespace-destroyed, lease-alive, lease-revoked, ticked, batched, refused, restore-under-way, restored,
             restore-aborted, rule-put, rule-deleted, tokens-revoked, revocation-lifted, token-recorded, signing-key-added,
-            signing-key-removed]
+            signing-key-removed, edited, history-changed]
         revision: { $ref: '#/components/schemas/Count' }
         createRevision: { $ref: '#/components/schemas/Count' }
         version: { $ref: '#/components/schemas/Count' }
@@ -5048,6 +5900,8 @@ components:
         rulesRevision: { $ref: '#/components/schemas/Count' }
         rulesLeftOut: { $ref: '#/components/schemas/Count' }
         digest: { type: string }
+        dropped: { $ref: '#/components/schemas/Count' }
+        changes: { $ref: '#/components/schemas/Edited' }
     OutcomeOfRequest:
       type: object
       additionalProperties: false
@@ -5288,6 +6142,9 @@ components:
     Role:
       type: string
       enum: [leader, candidate, follower, learner]
+    Bytes:
+      type: string
+      format: binary
     Count:
       type: integer
       format: int64

@@ -100,6 +100,22 @@ class OpenApiTest {
                 .doesNotContain("");
     }
 
+    /** A generator leaves a body without a schema out of its methods. */
+    @Test
+    void every_body_has_a_schema() {
+        assertThat(document.nodes().flatMap(node -> node.path("content").propertyStream()))
+                .isNotEmpty()
+                .allMatch(type -> type.getValue().has("schema"));
+    }
+
+    /** Generated clients send the default of a member, also where the member is not allowed or means something else. */
+    @Test
+    void no_member_of_a_body_has_a_default() {
+        assertThat(document.nodes().flatMap(node -> node.path("properties").propertyStream()))
+                .isNotEmpty()
+                .noneMatch(member -> member.getValue().has("default"));
+    }
+
     @Test
     void operations_match_resource_methods() {
         var methods = resourceMethods();

@@ -146,7 +146,13 @@ final class HttpApi {
     private Stream<String> content(String start, JsonNode owner, Use use) {
         return owner.path("content")
                 .propertyStream()
-                .flatMap(type -> value(start + type.getKey(), type.getValue().path("schema"), use));
+                .flatMap(type -> mediaTypes(type.getKey())
+                        .flatMap(name -> value(start + name, type.getValue().path("schema"), use)));
+    }
+
+    /** A body that may have any content type may have JSON. */
+    private static Stream<String> mediaTypes(String described) {
+        return described.equals("*/*") ? Stream.of(described, "application/json") : Stream.of(described);
     }
 
     private Stream<String> schemas() {
@@ -202,7 +208,10 @@ final class HttpApi {
     }
 
     private static String type(JsonNode schema) {
-        var type = schema.path("type").asString("any");
+        // A binary string is any bytes, like a body without a schema.
+        var type = schema.path("format").asString("").equals("binary")
+                ? "any"
+                : schema.path("type").asString("any");
         return schema.has("format") && type.equals("string")
                 ? type + " " + schema.get("format").asString()
                 : type;

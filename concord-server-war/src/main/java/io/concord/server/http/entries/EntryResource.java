@@ -25,6 +25,7 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Serves the entries of a namespace: one entry, named in the path or as {@code ?key=}, or a range. Parses requests and leaves all
@@ -69,17 +70,22 @@ public abstract class EntryResource extends StoreResource {
         if (isAboutRange()) {
             return ranges.list(request);
         }
-        var query = query(
+        return read(this, this::entry);
+    }
+
+    /** Answers the request of a resource for the value of one entry. */
+    static CompletionStage<Response> read(StoreResource resource, Function<Query, EntryName> name) {
+        var query = resource.query(
                 READ_PARAMETERS, HttpHeaders.IF_MATCH, HttpHeaders.IF_NONE_MATCH, HttpHeaders.IF_UNMODIFIED_SINCE);
-        var at = entry(query);
-        var conditions = ReadConditions.of(request);
-        if (query.single(QueryParameters.REVISION).isPresent()) {
-            long revision = query.revision(QueryParameters.REVISION, 0);
-            return requests.view(request, query, Permission.of(Verb.READ, at))
-                    .thenApply(view -> responses.foundAt(revision, view, at, conditions));
-        }
-        return requests.view(request, query, Permission.of(Verb.READ, at))
-                .thenApply(view -> responses.found(view, at, conditions));
+        var at = name.apply(query);
+        var conditions = ReadConditions.of(resource.request);
+        boolean isPast = query.single(QueryParameters.REVISION).isPresent();
+        long revision = query.revision(QueryParameters.REVISION, 0);
+        return resource.requests
+                .view(resource.request, query, Permission.of(Verb.READ, at))
+                .thenApply(view -> isPast
+                        ? resource.responses.foundAt(revision, view, at, conditions)
+                        : resource.responses.found(view, at, conditions));
     }
 
     @PUT

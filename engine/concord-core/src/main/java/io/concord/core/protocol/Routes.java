@@ -23,6 +23,9 @@ public final class Routes {
     /** Atomic transactions: comparisons, and the steps for each result. */
     public static final String TRANSACTIONS = "/v1/txn";
 
+    /** Reads one entry like {@link #KV} with a key in the query, and never a range. */
+    public static final String VALUE = "/v1/value";
+
     /** The versions of a key or a prefix. These routes take the key in the query, because a key may end in any text. */
     public static final String HISTORY = "/v1/history";
 

@@ -17,6 +17,7 @@ import io.concord.server.http.entries.NamespaceResource;
 import io.concord.server.http.entries.RequestResource;
 import io.concord.server.http.entries.TagResource;
 import io.concord.server.http.entries.TransactionResource;
+import io.concord.server.http.entries.ValueResource;
 import io.concord.server.http.history.CopyResource;
 import io.concord.server.http.history.DiffResource;
 import io.concord.server.http.history.HistoryResource;
@@ -69,6 +70,7 @@ final class Resources {
             RequestResource.class,
             TagResource.class,
             TransactionResource.class,
+            ValueResource.class,
             CopyResource.class,
             DiffResource.class,
             HistoryResource.class,
