@@ -9,10 +9,7 @@ import java.util.List;
 
 /** A separate server definition for each node, so that nodes can change their release one after the other. */
 final class ReleasedServers {
-    private static final String WAR = "servers/concord/apps/concord-server.war";
-
     private final Path directory;
-    private final Path current = Clusters.libertyHome().resolve("usr").resolve(WAR);
 
     private ReleasedServers(Path directory) {
         this.directory = directory;
@@ -36,18 +33,9 @@ final class ReleasedServers {
         return options;
     }
 
-    /** Returns the WAR of the current release, with which all nodes begin. */
-    Path current() {
-        return current;
-    }
-
-    Path directory() {
-        return directory;
-    }
-
-    /** Installs another release for a node, which must be stopped. */
-    void install(String id, Path war) throws IOException {
-        Files.copy(war, home(id).resolve(WAR), StandardCopyOption.REPLACE_EXISTING);
+    /** Installs a release for a node, which must be stopped. */
+    void install(String id, ServerRelease release) throws IOException {
+        release.installIn(home(id));
     }
 
     private Path home(String id) {

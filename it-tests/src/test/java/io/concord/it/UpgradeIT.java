@@ -7,28 +7,40 @@ import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.FreePorts;
+import io.concord.client.Concord;
+import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests the upgrade from this release to a simulated next one, as docs/operations.md describes it, with {@code bin/concord} and
- * under load. The new operation of the next release is {@code delete --tag}.
+ * Tests the upgrade from the last release to this one, as docs/operations.md describes it, with {@code bin/concord} and under load.
+ * The old server is built from the git history.
  */
 @Tag("long")
 class UpgradeIT {
     private static final List<String> ALL = List.of("n1", "n2", "n3");
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final String LIMIT = "config/limit";
+    private static final String LOAD = "config/load";
 
+    private final ServerRelease old = ServerRelease.built("ff8d276a");
     private final ReleasedServers servers = ReleasedServers.of("upgrade-servers", ALL);
-    private final Path next = NextRelease.war(servers.current(), servers.directory());
+    private final Path backups = Clusters.emptied("upgrade-backups");
     private final LocalCluster cluster = new LocalCluster(
             new ClusterLayout(
                     "upgrade", new FreePorts().nodes(ALL.size()), Clusters.emptied("upgrade"), Clusters.libertyHome()),
@@ -37,7 +49,10 @@ class UpgradeIT {
     UpgradeIT() throws IOException {}
 
     @BeforeEach
-    void start() {
+    void start() throws IOException {
+        for (var id : ALL) {
+            servers.install(id, old);
+        }
         cluster.startAllAndAwaitReady(Clusters.START_TIMEOUT);
     }
 
@@ -47,49 +62,98 @@ class UpgradeIT {
     }
 
     @Test
-    void a_cluster_is_upgraded_without_a_failed_call_and_cannot_be_downgraded_afterwards() throws Exception {
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void a_cluster_is_upgraded_without_a_failed_call_and_can_go_back_only_until_the_upgrade_is_finished()
+            throws Exception {
+        done("put", LIMIT, "of the old release");
+        assertThat(backUp("old").getBoolean("history")).isFalse();
+        Map<String, String> acknowledged;
         try (var operator = OperatorLoad.start(shell());
-                var caches = CacheLoad.start(cluster)) {
-            caches.awaitMore();
-            operator.awaitMore();
-
-            assertThat(concord("upgrade", "check", "--wait", "4m").out()).contains("All members run the same release");
-            assertThat(concord("upgrade", "finish").out()).isEqualTo("the cluster uses formats up to level 1\n");
-            var left = Clusters.leaderLast(cluster, ALL, TIMEOUT);
-            // The leader is upgraded first and hands over by itself. Later leaders are moved by a command.
-            Collections.reverse(left);
-            var first = left.get(0);
-            while (!left.isEmpty()) {
-                upgrade(left.remove(0), first);
+                var caches = CacheLoad.start(cluster);
+                var writes = AckedWrites.start(cluster, LOAD, List.of("n1"))) {
+            Runnable awaitMore = () -> {
+                int before = writes.count();
                 caches.awaitMore();
                 operator.awaitMore();
-                if (!left.isEmpty()) {
-                    assertUnfinished(left);
-                }
-            }
+                await().atMost(TIMEOUT).until(() -> writes.count() > before);
+            };
+            awaitMore.run();
+            assertThat(done("upgrade", "check", "--wait", "4m")).contains("All members run the same release");
+            assertThat(done("upgrade", "finish")).isEqualTo("the cluster uses formats up to level 1\n");
+
+            goBack(upgrade(2, awaitMore), awaitMore);
+            upgrade(ALL.size(), awaitMore);
             finishUpgrade();
-            caches.awaitMore();
-            operator.awaitMore();
+
+            awaitMore.run();
             operator.finish();
             caches.finish();
+            acknowledged = writes.finish();
         }
 
+        assertHistoryAndUndoWork();
+        assertAllMembersHave(acknowledged);
+        assertThat(backUp("new").getBoolean("history")).isTrue();
+        assertOldBackupCanBeRestored();
         assertNoWayBack(ALL.get(2));
+        assertOldReleaseTakesNewBackup();
     }
 
     /**
-     * Upgrades a node as documented: checks that it may stop, moves the leadership away, and restarts the node with the next
-     * release.
+     * Upgrades some members and returns them. The leader is upgraded first and hands over by itself. Later leaders are moved by a
+     * command.
      */
-    private void upgrade(String id, String first) throws IOException {
-        var check = concord("upgrade", "check", "--wait", "4m");
-        assertThat(check.exitCode()).as(check.out()).isZero();
-        if (!id.equals(first) && id.equals(Clusters.leader(cluster, ALL, TIMEOUT))) {
-            assertThat(concord("leader", "move").exitCode()).isZero();
+    private List<String> upgrade(int members, Runnable awaitMore) throws IOException {
+        var left = Clusters.leaderLast(cluster, ALL, TIMEOUT);
+        Collections.reverse(left);
+        var upgraded = new ArrayList<String>();
+        while (upgraded.size() < members) {
+            var id = left.remove(0);
+            restart(id, ServerRelease.current(), !upgraded.isEmpty());
+            upgraded.add(id);
+            awaitMore.run();
+            assertHistoryIsRefused(id);
+            if (!left.isEmpty()) {
+                assertUnfinished(left);
+            }
+        }
+        return upgraded;
+    }
+
+    /** The old release gets snapshots and log entries that this one has written, one of them for a write with a reason. */
+    private void goBack(List<String> upgraded, Runnable awaitMore) throws IOException {
+        if (!upgraded.contains(Clusters.leader(cluster, ALL, TIMEOUT))) {
+            done("leader", "move");
+        }
+        awaitMore.run();
+        for (var id : upgraded) {
+            assertThat(admin(id).post("/v1/cluster/snapshot").statusCode()).isEqualTo(200);
+        }
+        assertThat(admin(upgraded.get(0))
+                        .put(LIMIT, "before the end", "Concord-Reason", "dropped")
+                        .statusCode())
+                .isEqualTo(204);
+        assertThat(backUp("unfinished").getBoolean("history")).isFalse();
+
+        for (var id : upgraded) {
+            restart(id, old, true);
+            awaitMore.run();
+            assertThat(admin(id).send("GET", "/v1/history?key=" + LIMIT, null).statusCode())
+                    .isEqualTo(404);
+            assertThat(Client.text(admin(id).get(LIMIT))).isEqualTo("before the end");
+        }
+    }
+
+    /** Restarts a node with another release as documented: checks that it may stop, and moves the leadership away. */
+    private void restart(String id, ServerRelease release, boolean movesLeader) throws IOException {
+        done("upgrade", "check", "--wait", "4m");
+        if (movesLeader && id.equals(Clusters.leader(cluster, ALL, TIMEOUT))) {
+            done("leader", "move");
         }
         cluster.stop(id);
+        assertNoOtherDigest(id);
         assertOthersMustStay(id);
-        servers.install(id, next);
+        servers.install(id, release);
         cluster.start(id);
         cluster.awaitReady(id, Clusters.START_TIMEOUT);
     }
@@ -122,27 +186,100 @@ class UpgradeIT {
         assertThat(finish.err()).contains("not every member reads formats of level 2; upgrade first: " + quoted(older));
 
         var newer = ALL.stream().filter(id -> !older.contains(id)).toList();
-        var early = Shell.of(cluster, TokenGroup.ADMIN, List.of(cluster.endpoint(newer.get(0))))
-                .concord("delete", "--tag", "none");
-        assertThat(early.exitCode()).as(early.out()).isEqualTo(4);
-        assertThat(early.err())
-                .contains(
-                        "upgrade-unfinished",
-                        "this request needs format level 2",
-                        "'" + older.get(0) + "' (reads level 1)");
+        var early = admin(newer.get(0)).send("PUT", "/v1/history/policies?prefix=prices/&versions=5", null);
+        assertThat(Client.code(early)).isEqualTo("upgrade-unfinished");
+        assertThat(Client.text(early))
+                .contains("this request needs format level 2", "'" + older.get(0) + "' (reads level 1)");
     }
 
-    private void finishUpgrade() throws IOException {
-        assertThat(concord("upgrade", "check", "--wait", "4m").out())
+    private void assertHistoryIsRefused(String id) throws IOException {
+        var client = admin(id);
+        for (var answer :
+                List.of(client.send("GET", "/v1/history?key=" + LIMIT, null), client.post("/v1/undo?key=" + LIMIT))) {
+            assertThat(answer.statusCode()).as(Client.text(answer)).isEqualTo(409);
+            assertThat(Client.code(answer)).isEqualTo("upgrade-unfinished");
+            assertThat(Client.text(answer)).contains("format level 2", "'concord upgrade finish'");
+        }
+    }
+
+    private void finishUpgrade() {
+        assertThat(done("upgrade", "check", "--wait", "4m"))
                 .contains("every member can read formats of level 2. Run 'concord upgrade finish' to use them");
 
-        var finish = concord("upgrade", "finish");
+        assertThat(done("upgrade", "finish")).isEqualTo("the cluster uses formats up to level 2\n");
 
-        assertThat(finish.exitCode()).as(finish.err()).isZero();
-        assertThat(finish.out()).isEqualTo("the cluster uses formats up to level 2\n");
-        assertThat(concord("delete", "--tag", "none").exitCode()).isZero();
-        assertThat(concord("upgrade", "check", "--wait", "4m").out())
+        assertThat(done("upgrade", "check", "--wait", "4m"))
                 .contains("format level of the cluster: 2", "All members run the same release");
+    }
+
+    /** The first change after the upgrade can be undone, although its leader is killed. That member then replays its log. */
+    private void assertHistoryAndUndoWork() throws IOException {
+        var leader = Clusters.leader(cluster, ALL, TIMEOUT);
+        assertThat(admin(leader)
+                        .put(LIMIT, "a mistake", "Concord-Reason", "hurry")
+                        .statusCode())
+                .isEqualTo(204);
+        cluster.kill(leader);
+        cluster.start(leader);
+        cluster.awaitReady(Clusters.START_TIMEOUT);
+
+        var undone = admin(leader).post("/v1/undo?key=" + LIMIT);
+
+        assertThat(undone.statusCode()).as(Client.text(undone)).isEqualTo(200);
+        assertThat(done("get", LIMIT)).isEqualTo("before the end");
+        assertThat(history(leader, "key=" + LIMIT))
+                .extracting(version -> version.getString("reason", ""))
+                .containsExactly("", "hurry", "");
+    }
+
+    /** Checks the acknowledged writes, and that the history has begun at the same write on all members. */
+    private void assertAllMembersHave(Map<String, String> acknowledged) throws IOException {
+        var histories = new HashSet<List<JsonObject>>();
+        for (var id : ALL) {
+            var entries = new HashMap<String, String>();
+            try (var concord = Concord.builder()
+                    .endpoints(cluster.endpoint(id).toString())
+                    .token(cluster.tokens().mint("alice", TokenGroup.READER, TIMEOUT))
+                    .connect()) {
+                concord.entries()
+                        .list(LOAD)
+                        .forEach(entry -> entries.put(entry.key(), new String(entry.bytes(), StandardCharsets.UTF_8)));
+            }
+            assertThat(acknowledged.entrySet())
+                    .as("lost at %s", id)
+                    .filteredOn(write -> !write.getValue().equals(entries.get(write.getKey())))
+                    .isEmpty();
+            histories.add(history(id, "prefix=" + LOAD));
+            assertNoOtherDigest(id);
+        }
+        assertThat(histories).hasSize(1);
+        assertThat(histories.iterator().next()).isNotEmpty().hasSizeLessThan(acknowledged.size());
+    }
+
+    private void assertOldBackupCanBeRestored() {
+        done("backup", "restore", backups.resolve("old").toString(), "--force");
+
+        assertThat(done("get", LIMIT)).isEqualTo("of the old release");
+    }
+
+    /** The way back after the end of an upgrade: a new cluster of the old release, and a backup. */
+    private void assertOldReleaseTakesNewBackup() throws IOException {
+        ALL.forEach(cluster::kill);
+        var options = servers.options(Clusters.OPTIONS, List.of("n1"));
+        servers.install("n1", old);
+        var layout = new ClusterLayout(
+                "way-back", new FreePorts().nodes(1), Clusters.emptied("way-back"), Clusters.libertyHome());
+        try (var other = new LocalCluster(layout, options)) {
+            other.startAllAndAwaitReady(Clusters.START_TIMEOUT);
+            var shell = Shell.of(other, TokenGroup.ADMIN, other.endpoints());
+
+            var restored =
+                    shell.concord("backup", "restore", backups.resolve("new").toString());
+
+            assertThat(restored.exitCode()).as(restored.err()).isZero();
+            assertThat(restored.err()).contains("the history of the backup was left out");
+            assertThat(shell.concord("get", LIMIT).out()).isEqualTo("before the end");
+        }
     }
 
     /**
@@ -151,7 +288,7 @@ class UpgradeIT {
      */
     private void assertNoWayBack(String id) throws IOException {
         cluster.stop(id);
-        servers.install(id, servers.current());
+        servers.install(id, old);
         cluster.start(id);
         awaitInLog(
                 id,
@@ -172,6 +309,11 @@ class UpgradeIT {
         assertThat(concord("get", "without").out()).isEqualTo(id);
     }
 
+    /** Members compare the digests of their states once a minute. Each start begins a new log. */
+    private void assertNoOtherDigest(String id) {
+        assertThat(log(id)).doesNotContain("the states of the members differ");
+    }
+
     private void awaitInLog(String id, String... texts) {
         await().atMost(Clusters.START_TIMEOUT)
                 .untilAsserted(() -> assertThat(log(id)).contains(texts));
@@ -185,11 +327,39 @@ class UpgradeIT {
         return ids.stream().sorted().map(id -> "'" + id + "'").collect(Collectors.joining(", "));
     }
 
+    /** Returns all versions, the newest first. */
+    private List<JsonObject> history(String id, String scope) throws IOException {
+        var versions = new ArrayList<JsonObject>();
+        var cursor = "";
+        do {
+            var page = Client.json(admin(id).send("GET", "/v1/history?" + scope + cursor, null));
+            versions.addAll(page.getJsonArray("versions").getValuesAs(JsonObject.class));
+            cursor = page.containsKey("cursor") ? "&cursor=" + Client.encoded(page.getString("cursor")) : "";
+        } while (!cursor.isEmpty());
+        return versions;
+    }
+
+    private JsonObject backUp(String name) {
+        return Client.json(
+                done("backup", "create", "--file", backups.resolve(name).toString(), "--output", "json"));
+    }
+
+    private Client admin(String id) {
+        return SharedCluster.client(cluster, id, TokenGroup.ADMIN);
+    }
+
+    /** Runs a command that must succeed, and returns its output. */
+    private String done(String... arguments) {
+        var ended = concord(arguments);
+        assertThat(ended.exitCode()).as("%s: %s", List.of(arguments), ended).isZero();
+        return ended.out();
+    }
+
     private Shell shell() {
         return Shell.of(cluster, TokenGroup.ADMIN, cluster.endpoints());
     }
 
-    private Shell.Ended concord(String... arguments) throws IOException {
+    private Shell.Ended concord(String... arguments) {
         return shell().concord(arguments);
     }
 }

@@ -1,0 +1,44 @@
+package io.concord.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.embedded.EmbeddedConcord;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** A single node with the data of a release gets its history in the same way as a cluster. */
+@BesideSharedCluster
+class EmbeddedUpgradeIT {
+    private static final String HISTORY = "/v1/history?key=config/limit";
+
+    private final Path directory = Clusters.emptied("embedded-upgrade");
+
+    @Test
+    void released_data_stays_at_level_1_until_the_upgrade_is_finished() throws IOException {
+        new ReleasedData("ff8d276a").unpack(directory);
+        try (var host = start()) {
+            var admin = host.client(TokenGroup.ADMIN);
+            admin.put("config/limit", "1");
+            assertThat(Client.code(admin.send("GET", HISTORY, null))).isEqualTo("upgrade-unfinished");
+
+            var finished = Shell.of(host, TokenGroup.ADMIN).concord("upgrade", "finish");
+
+            assertThat(finished.out()).as(finished.err()).isEqualTo("the cluster uses formats up to level 2\n");
+            admin.put("config/limit", "2");
+        }
+
+        try (var host = start()) {
+            var admin = host.client(TokenGroup.ADMIN);
+            assertThat(Client.json(admin.send("GET", HISTORY, null)).getJsonArray("versions"))
+                    .hasSize(2);
+            assertThat(admin.post("/v1/undo?key=config/limit").statusCode()).isEqualTo(200);
+            assertThat(Client.text(admin.get("config/limit"))).isEqualTo("1");
+        }
+    }
+
+    private EmbeddedHost start() {
+        return EmbeddedHost.start(EmbeddedConcord.builder().directory(directory));
+    }
+}

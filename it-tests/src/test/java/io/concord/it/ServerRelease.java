@@ -1,0 +1,59 @@
+package io.concord.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Map;
+
+/** The code of a release in a server definition: the WAR, and the two jars that Open Liberty itself loads. */
+record ServerRelease(Path war, Path classes, Path core) {
+    private static final String VERSION = "0.1.0-SNAPSHOT";
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
+
+    /** Returns the release that this build has installed. */
+    static ServerRelease current() {
+        return in(Clusters.libertyHome().resolve("usr"));
+    }
+
+    /** Builds a commit of the git history below {@code target}, unless an earlier run has done so. */
+    static ServerRelease built(String commit) throws IOException {
+        var home = Path.of("target", "releases", commit).toAbsolutePath();
+        var done = home.resolve("built");
+        if (!Files.exists(done)) {
+            Clusters.delete(home);
+            Files.createDirectories(home);
+            var line = ("cd '%s' && git -C '%s' archive -o \"$PWD/sources.tar\" %s && tar -xf sources.tar"
+                            + " && exec ./mvnw -q -pl concord-server-war -am package -Dmaven.test.skip -Djacoco.skip")
+                    .formatted(home, Clusters.projectHome(), commit);
+            var build = new Shell(Map.of()).start(line).await(BUILD_TIMEOUT);
+            assertThat(build.exitCode())
+                    .as("the build of %s, which needs the git history: %s", commit, build)
+                    .isZero();
+            Files.createFile(done);
+        }
+        return new ServerRelease(
+                home.resolve("concord-server-war/target/concord-server.war"),
+                home.resolve("concord-server-war/target/concord-server-classes.jar"),
+                home.resolve("concord-core/target/concord-core-" + VERSION + ".jar"));
+    }
+
+    /** Replaces the release in a user directory of Open Liberty. Its server must be stopped. */
+    void installIn(Path userDirectory) throws IOException {
+        var target = in(userDirectory);
+        Files.copy(war, target.war, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(classes, target.classes, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(core, target.core, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static ServerRelease in(Path userDirectory) {
+        var server = userDirectory.resolve("servers/concord");
+        return new ServerRelease(
+                server.resolve("apps/concord-server.war"),
+                server.resolve("gate/concord-server-classes.jar"),
+                server.resolve("gate/concord-core.jar"));
+    }
+}
