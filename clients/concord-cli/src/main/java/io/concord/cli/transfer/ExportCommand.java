@@ -170,7 +170,7 @@ public final class ExportCommand extends RemoteCommand {
         if (entries == 0) {
             terminal().warn("the export is empty: there is no entry below " + FileMistake.quoted(start));
         }
-        return InputFile.isDash(file) || file.startsWith("/dev/stdout")
+        return InputFile.isDash(file) || file.startsWith("/dev/stdout") || file.startsWith("/dev/fd/1")
                 ? ExitCodes.OK
                 : show(
                         JsonTokens.JSON

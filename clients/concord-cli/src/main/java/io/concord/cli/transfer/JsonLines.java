@@ -1,5 +1,6 @@
 package io.concord.cli.transfer;
 
+import java.util.Optional;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.transfer.FileEntry.Life;
 import io.concord.core.model.InvalidValueException;
@@ -30,6 +31,9 @@ final class JsonLines {
     private static final Set<String> TEXTS =
             Set.of("namespace", "key", "encoding", "contentType", "original", "ttl", "expires");
     private static final String OTHER_FORMAT = "If the file is not JSON lines, name its format with --format";
+
+    /** A larger text is written as base64, because escapes could make its line too long for an import. */
+    private static final int TEXT_BYTES_MAX = TextInput.CHARACTERS_MAX / 8;
 
     private final JsonTokens tokens;
     private final long line;
@@ -103,17 +107,7 @@ final class JsonLines {
         return switch (encoding) {
             case "text" -> value(FileEntry.utf8(line, text), FileEntry.TEXT);
             case "base64" -> value(tokens.base64("value", text), FileEntry.BINARY);
-            case "json" ->
-                value(
-                        FileEntry.utf8(
-                                line,
-                                original(
-                                        isString
-                                                ? JsonTokens.JSON
-                                                        .createValue(text)
-                                                        .toString()
-                                                : text)),
-                        "application/json");
+            case "json" -> value(FileEntry.utf8(line, json(text)), "application/json");
             default ->
                 throw new FileMistake(
                         line, "'encoding' is " + FileMistake.quoted(encoding) + "; it must be text, json or base64");
@@ -125,7 +119,8 @@ final class JsonLines {
     }
 
     /** Returns the stored text of a JSON value, unless the value was edited after it was listed. */
-    private String original(String json) {
+    private String json(String text) {
+        var json = isString ? JsonTokens.JSON.createValue(text).toString() : text;
         var original = members.get("original");
         try {
             return original != null
@@ -163,7 +158,7 @@ final class JsonLines {
 
     /** Returns the line of an entry, without a line end. */
     static String line(FileEntry entry) {
-        var text = entry.text();
+        var text = entry.value().size() <= TEXT_BYTES_MAX ? entry.text() : Optional.<String>empty();
         var json = JsonTokens.JSON
                 .createObjectBuilder()
                 .add("namespace", entry.namespace())

@@ -55,6 +55,14 @@ class TransferTest {
     }
 
     @Test
+    void stored_json_returns_byte_for_byte() {
+        var texts = List.of("-0", "[1e400 ]", "{\"a\":1,\"a\":2}", "\"\\u00e4\\/\"", "null", " 0.10", "{", "[".repeat(90) + " " + "]".repeat(90));
+        texts.forEach(text -> CONCORD.shell.http("PUT", "/v1/kv/" + texts.indexOf(text), text));
+
+        assertThat(CONCORD.piped(CONCORD.run("export").ok(), "import -").ok()).contains("0 updated, 0 deleted, 8 unchanged");
+    }
+
+    @Test
     void entries_return_to_their_namespace_and_do_not_get_its_default_time_to_live() {
         CONCORD.shell.given("namespace create cache --default-ttl 1h", "put a 1 -n cache --ttl never");
         var lines = CONCORD.run("export -n cache").ok();
