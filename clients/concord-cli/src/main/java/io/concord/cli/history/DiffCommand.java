@@ -1,18 +1,18 @@
 package io.concord.cli.history;
 
-import io.concord.cli.transfer.FileDiff;
-import io.concord.cli.transfer.FileFormat;
-import java.io.InputStream;
-import java.nio.file.Path;
 import io.concord.cli.console.Differences;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.OldServer;
 import io.concord.cli.remote.RemoteCommand;
 import io.concord.cli.store.NamespaceOption;
+import io.concord.cli.transfer.FileDiff;
+import io.concord.cli.transfer.FileFormat;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import jakarta.json.JsonObject;
+import java.io.InputStream;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,7 +92,8 @@ public final class DiffCommand extends RemoteCommand {
 
     private void compareFile(Path given) {
         if (prefix == null || key != null || from != null || to != null) {
-            throw usage("--file is compared with the present entries of a prefix; give --prefix, and no KEY, --from or --to");
+            throw usage(
+                    "--file is compared with the present entries of a prefix; give --prefix, and no KEY, --from or --to");
         }
         new FileDiff(given, format, namespace.name(), prefix)
                 .forEachPage(access().cluster(), terminal(), input, this::printPage);

@@ -1,10 +1,9 @@
 package io.concord.cli.history;
 
-import io.concord.cli.console.Terminal;
-import picocli.CommandLine.Spec;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
+import io.concord.cli.console.Terminal;
 import io.concord.cli.remote.OldServer;
 import io.concord.cli.remote.RemoteCommand;
 import io.concord.cli.store.NamespaceOption;
@@ -19,6 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code concord history}: reads the versions page by page. */
 @Command(

@@ -36,7 +36,7 @@ record PointText(Clock clock, Terminal terminal) {
     private static final Duration SKEW_MAX = Duration.ofMinutes(1);
 
     PointText(Terminal terminal) {
-        this(Clock.systemDefaultZone(), terminal);
+        this(Clock.system(ZoneId.systemDefault()), terminal);
     }
 
     /**
