@@ -167,7 +167,7 @@ public final class Concord extends CommandGroup {
         commands.put("lock", LockCommand::new);
         commands.put("elect", ElectCommand::new);
         commands.put("service", ServiceCommand::new);
-        commands.put("flag", () -> FlagCommand.line(in));
+        commands.put("flag", FlagCommand::line);
         commands.put("status", StatusCommand::new);
         commands.put("members", MembersCommand::new);
         commands.put("doctor", DoctorCommand::new);

@@ -1,7 +1,6 @@
 package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandGroup;
-import java.io.InputStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -10,11 +9,11 @@ import picocli.CommandLine.Command;
 public final class FlagCommand extends CommandGroup {
     private FlagCommand() {}
 
-    /** Returns the command with its subcommands. {@code flag put} reads the input if it has no file. */
-    public static CommandLine line(InputStream input) {
+    /** Returns the command with its subcommands. */
+    public static CommandLine line() {
         return new CommandLine(new FlagCommand())
                 .addSubcommand(new SetFlagCommand())
-                .addSubcommand(new PutFlagCommand(input))
+                .addSubcommand(new PutFlagCommand())
                 .addSubcommand(new ListFlagsCommand())
                 .addSubcommand(new CheckFlagsCommand())
                 .addSubcommand(new EvalFlagCommand());

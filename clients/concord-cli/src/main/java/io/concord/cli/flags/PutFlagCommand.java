@@ -2,6 +2,7 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.cli.console.InputFile;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.ReasonOption;
 import io.concord.core.protocol.Routes;
@@ -11,8 +12,6 @@ import io.concord.openfeature.evaluator.SharedRules;
 import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +35,7 @@ import picocli.CommandLine.Parameters;
             "7:the file does not have the flag"
         })
 final class PutFlagCommand extends ChangeCommand {
-    private static final String STANDARD_INPUT = "standard input";
     private static final Pattern FILE_NAME = Pattern.compile("(?i).*\\.(jsonc?|ya?ml)");
-
-    private final InputStream input;
 
     @Mixin
     private PrefixOption prefix = new PrefixOption();
@@ -53,22 +49,17 @@ final class PutFlagCommand extends ChangeCommand {
             description = "Key of the flag. With a flagd file, only this flag is stored (default: all).")
     private @Nullable String flag;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "File with the flags (default: standard input).")
+    @Option(names = "--file", paramLabel = "FILE", description = "File with the flags (default: -, standard input).")
     private @Nullable Path file;
 
     @Option(names = "--force", description = "Replace shared rules, even if flags that are not in the file use them.")
     private boolean force;
 
-    PutFlagCommand(InputStream input) {
-        this.input = input;
-    }
-
     @Override
     public Integer call() {
         var stored = prefix.of(this::send);
-        var read = file == null
-                ? new FlagFile(STANDARD_INPUT, piped(), flag)
-                : new FlagFile(file.toString(), SavedDocument.read(file), flag);
+        var source = input(file);
+        var read = new FlagFile(source.name(), file == null ? piped(source) : SavedDocument.read(source), flag);
         var flags = read.check(stored).orFail(terminal(), "nothing is stored");
         var comparisons = Json.createArrayBuilder();
         var steps = Json.createArrayBuilder();
@@ -92,19 +83,15 @@ final class PutFlagCommand extends ChangeCommand {
                 () -> "revision " + revision + ": " + flags.size() + (flags.size() == 1 ? " flag" : " flags"));
     }
 
-    private Document piped() {
+    private Document piped(InputFile source) {
         if (flag != null && FILE_NAME.matcher(flag).matches()) {
             throw usage("FLAG is '" + flag + "', which is the name of a file; write --file " + flag);
         }
-        try {
-            var bytes = input.readAllBytes();
-            if (bytes.length == 0) {
-                throw usage("--file is missing and standard input is empty");
-            }
-            return SavedDocument.of(bytes, STANDARD_INPUT);
-        } catch (IOException e) {
-            throw CommandFailure.unreadable("the flags", Path.of(STANDARD_INPUT), e);
+        var bytes = SavedDocument.bytes(source);
+        if (bytes.length == 0) {
+            throw usage("--file is missing and standard input is empty");
         }
+        return SavedDocument.of(bytes, source.name());
     }
 
     /** The value is strict JSON, which providers of all releases read. */

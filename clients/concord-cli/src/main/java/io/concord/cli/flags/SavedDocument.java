@@ -6,7 +6,6 @@ import io.concord.core.format.SavedText;
 import io.concord.openfeature.evaluator.Document;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /** Reads a file of JSON or YAML as people save it. */
@@ -15,10 +14,6 @@ final class SavedDocument {
     private static final Pattern JSON_BEGINNING = Pattern.compile("[\\s\\h]*[{\\[/]");
 
     private SavedDocument() {}
-
-    static Document read(Path file) {
-        return read(InputFile.of(file));
-    }
 
     static Document read(InputFile file) {
         return of(bytes(file), file.name());
