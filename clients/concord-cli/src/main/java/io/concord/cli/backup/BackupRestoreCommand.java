@@ -132,8 +132,10 @@ final class BackupRestoreCommand extends ChangeCommand {
 
     private int restore(Path file) {
         JsonObject restored;
-        try (var input = input(file).repeatable(); var progress = new Progress(terminal(), "restore", input.size())) {
-            restored = new RestoreUpload(withLongTimeout(access().access()), new BackupFile(input)).run(force, progress);
+        try (var input = input(file).repeatable();
+                var progress = new Progress(terminal(), "restore", input.size())) {
+            restored =
+                    new RestoreUpload(withLongTimeout(access().access()), new BackupFile(input)).run(force, progress);
         }
         if (restored.getBoolean("historyLeftOut")) {
             terminal()

@@ -1,6 +1,5 @@
 package io.concord.cli.transfer;
 
-import java.util.Optional;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.transfer.FileEntry.Life;
 import io.concord.core.model.InvalidValueException;
@@ -19,6 +18,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 

@@ -56,10 +56,19 @@ class TransferTest {
 
     @Test
     void stored_json_returns_byte_for_byte() {
-        var texts = List.of("-0", "[1e400 ]", "{\"a\":1,\"a\":2}", "\"\\u00e4\\/\"", "null", " 0.10", "{", "[".repeat(90) + " " + "]".repeat(90));
+        var texts = List.of(
+                "-0",
+                "[1e400 ]",
+                "{\"a\":1,\"a\":2}",
+                "\"\\u00e4\\/\"",
+                "null",
+                " 0.10",
+                "{",
+                "[".repeat(90) + " " + "]".repeat(90));
         texts.forEach(text -> CONCORD.shell.http("PUT", "/v1/kv/" + texts.indexOf(text), text));
 
-        assertThat(CONCORD.piped(CONCORD.run("export").ok(), "import -").ok()).contains("0 updated, 0 deleted, 8 unchanged");
+        assertThat(CONCORD.piped(CONCORD.run("export").ok(), "import -").ok())
+                .contains("0 updated, 0 deleted, 8 unchanged");
     }
 
     @Test
