@@ -183,7 +183,7 @@ class DocumentsTest {
         assertThat(documented)
                 .containsExactlyInAnyOrderElementsOf(commands("", COMMANDS)
                         .filter(command -> command.line().getSubcommands().isEmpty()
-                                || command.name().equals("dev"))
+                                || List.of("dev", "history").contains(command.name()))
                         .map(Command::name)
                         .toList());
     }
@@ -203,7 +203,8 @@ class DocumentsTest {
         var names = new ArrayList<String>();
         for (var word : words.strip().split(" ", -1)) {
             var next = line.getSubcommands().get(word);
-            if (next == null && line.getSubcommands().isEmpty()) {
+            var takesArguments = !line.getCommandSpec().positionalParameters().isEmpty();
+            if (next == null && (line.getSubcommands().isEmpty() || takesArguments)) {
                 break;
             }
             names.add(word);

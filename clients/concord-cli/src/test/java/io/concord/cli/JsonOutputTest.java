@@ -28,6 +28,8 @@ class JsonOutputTest {
     private static final Set<String> ELSEWHERE = Set.of(
             "leader move",
             "snapshot",
+            "export",
+            "import",
             "doctor",
             "upgrade check",
             "upgrade finish",
@@ -108,6 +110,15 @@ class JsonOutputTest {
                         tap -> tap.last().answer().replaceFirst("(?s).*?data: ([^\n]*).*", "$1")),
                 Golden.asItCame("request", "r-1", "put a 1 --request-id r-1"),
                 Golden.asItCame("txn", transaction.toString()),
+                new Golden("history", Golden.after("config/a", "put config/a 1"), tap -> first(tap, "versions")),
+                new Golden("diff", Golden.after("config/a", "put config/a 1"), tap -> first(tap, "differences")),
+                Golden.asItCame("undo", "config/a", "put config/a 1"),
+                Golden.asItCame("history purge", "config/a", "put config/a 1"),
+                Golden.asItCame("history policy list", ""),
+                Golden.asItCame("history policy put", "--prefix a/ --versions 3"),
+                Golden.asItCame("history policy delete", "--prefix config/"),
+                Golden.asItCame("copy", "--prefix a/ --to b/", "put a/x 1"),
+                Golden.asItCame("move", "--prefix a/ --to b/", "put a/x 1"),
                 Golden.asItCame("namespace list", ""),
                 Golden.asItCame("namespace create", "s --max-entries 10"),
                 Golden.asItCame("namespace clear", "s", "namespace create s"),
@@ -170,6 +181,10 @@ class JsonOutputTest {
                                     .toString();
                         },
                         tap -> "{\"id\":" + lastSegment(tap) + ",\"lifted\":true}"));
+    }
+
+    private static String first(Tap tap, String list) {
+        return tap.last().answerJson().getJsonArray(list).get(0).toString();
     }
 
     private static String lease(Shell shell) {
