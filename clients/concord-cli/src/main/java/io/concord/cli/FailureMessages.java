@@ -2,7 +2,10 @@ package io.concord.cli;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.cli.console.InputFile;
 import io.concord.cli.console.Terminal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IExecutionStrategy;
@@ -22,6 +25,7 @@ record FailureMessages(Terminal terminal)
     /** Runs the command. It also fails if its output could not be written. */
     @Override
     public int execute(ParseResult parsed) {
+        requireDirectories(parsed);
         int code;
         try {
             code = CommandThread.run(() -> new RunLast().execute(parsed));
@@ -33,6 +37,23 @@ record FailureMessages(Terminal terminal)
             return ExitCodes.FAILED;
         }
         return code;
+    }
+
+    /** Refuses a pipe as a directory. The JDK would wait for its writer, and {@code -} would become a directory. */
+    private static void requireDirectories(ParseResult parsed) {
+        for (var level = parsed; level != null; level = level.subcommand()) {
+            for (var given : level.matchedArgs()) {
+                Object value = given.getValue();
+                if (given.paramLabel().endsWith("DIR") && value instanceof Path path && isPipe(path)) {
+                    var message = given.paramLabel() + " must be a directory, but " + path + " is a pipe or device";
+                    throw new ParameterException(level.commandSpec().commandLine(), message);
+                }
+            }
+        }
+    }
+
+    private static boolean isPipe(Path path) {
+        return InputFile.isDash(path) || (Files.exists(path) && !Files.isDirectory(path) && !Files.isRegularFile(path));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.concord.cli.dev;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.DurationText;
 import io.concord.cli.console.ExitCodes;
-import io.concord.cli.console.InputFile;
 import io.concord.cli.console.ShellText;
 import io.concord.cli.console.TerminalCommand;
 import io.concord.cli.dev.cluster.DirectoryLock;
@@ -135,9 +134,6 @@ public final class DevCommand extends TerminalCommand {
 
     /** Returns the directory of {@code --data}, or the default data directory of the project. */
     private ClusterDirectory directory() {
-        if (data != null && InputFile.isDash(data)) {
-            throw CommandFailure.usage("--data needs a directory, and - is standard input; for that name, write ./-");
-        }
         return new ClusterDirectory(data == null ? home.resolve(".concord") : data);
     }
 
