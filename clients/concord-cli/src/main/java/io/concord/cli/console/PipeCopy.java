@@ -50,8 +50,8 @@ final class PipeCopy {
 
     private static IOException notCopied(IOException cause) {
         return new IOException(
-                "a pipe needs a temporary copy in " + System.getProperty("java.io.tmpdir") + ", which cannot be written ("
-                        + cause.getMessage() + "); name a regular file instead",
+                "a pipe needs a temporary copy in " + System.getProperty("java.io.tmpdir")
+                        + ", which cannot be written (" + cause.getMessage() + "); name a regular file instead",
                 cause);
     }
 
