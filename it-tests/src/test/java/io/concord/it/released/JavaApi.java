@@ -44,6 +44,7 @@ final class JavaApi {
             "io.concord.client.internal",
             "io.concord.client.internal.call",
             "io.concord.client.internal.entries",
+            "io.concord.client.internal.history",
             "io.concord.client.internal.locks",
             "io.concord.client.internal.services",
             "io.concord.embedded.StoresOfThisJvm",
@@ -63,9 +64,11 @@ final class JavaApi {
     /** Interfaces that users call but do not implement. They may get new methods. */
     private static final Set<String> IMPLEMENTED_HERE = Set.of(
             "io.concord.client.Concord",
+            "io.concord.client.Edit",
             "io.concord.client.Elections",
             "io.concord.client.Entries",
             "io.concord.client.HeldLock",
+            "io.concord.client.History",
             "io.concord.client.Lease",
             "io.concord.client.Leases",
             "io.concord.client.Locks",
@@ -73,6 +76,7 @@ final class JavaApi {
             "io.concord.client.Semaphores",
             "io.concord.client.Services",
             "io.concord.client.Transaction",
+            "io.concord.client.Undo",
             "io.concord.embedded.Fault",
             "io.concord.jcache.api.ConcordCache",
             "io.concord.jcache.api.ConcordCaches",
