@@ -82,6 +82,16 @@ class LargeInputTest {
     }
 
     @Test
+    void a_node_names_the_setting_that_limits_the_body_of_a_transaction() {
+        shell.settings.setting("concord.limits.value-bytes-max", "1024");
+        shell.settings.setting("concord.limits.transaction-bytes-max", "4096");
+
+        assertThat(shell.piped("{\"then\":[]}" + " ".repeat(20_000), "txn")).isEqualTo(4);
+
+        assertThat(shell.err.toString()).contains("concord.limits.transaction-bytes-max");
+    }
+
+    @Test
     void exhausted_memory_is_a_message() {
         var failing = new InputStream() {
             @Override

@@ -9,6 +9,7 @@ import io.concord.core.protocol.Routes;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.json.JsonBody;
 import io.concord.server.http.problems.RefusalProblems;
+import io.concord.server.http.requests.BoundedBody;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
@@ -48,8 +49,10 @@ public class TransactionResource extends StoreResource {
         var caller = caller();
         // Before the body is read, so that a client without permission uploads nothing.
         store.requireAnything(caller, requests.deadline(query));
-        var transaction = TransactionJson.read(
-                JsonBody.read(request, body, BODY_OVERHEAD * store.limits().transactionBytesMax()));
+        int bytesMax = BODY_OVERHEAD * store.limits().transactionBytesMax();
+        var limit = "(" + BODY_OVERHEAD + " times concord.limits.transaction-bytes-max)";
+        var transaction =
+                TransactionJson.read(JsonBody.read(request, body, new BoundedBody("the body", bytesMax, limit)));
         if (dryRun || transaction.isReadOnly()) {
             Requests.refuseFence(request, "the transaction changes nothing");
             return store.evaluate(caller, transaction, requests.deadline(query))
