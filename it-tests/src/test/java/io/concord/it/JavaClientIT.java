@@ -299,7 +299,16 @@ class JavaClientIT {
                 new URL[] {directory.toUri().toURL()}, getClass().getClassLoader())) {
             loader.loadClass("Manual").getMethod("run", Supplier.class).invoke(null, clients);
         } finally {
-            List.of("users/", "report", "jobs/", "claims", "theme", "visits", "flags/", "config/shop/timeout", "config/cart/")
+            List.of(
+                            "users/",
+                            "report",
+                            "jobs/",
+                            "claims",
+                            "theme",
+                            "visits",
+                            "flags/",
+                            "config/shop/timeout",
+                            "config/cart/")
                     .forEach(concord.entries()::deleteAll);
         }
     }

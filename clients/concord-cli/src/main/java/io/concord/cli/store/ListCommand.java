@@ -84,7 +84,7 @@ public final class ListCommand extends RemoteCommand {
                 .with(QueryParameters.TO, to)
                 .with(QueryParameters.SEPARATOR, separator)
                 .with(QueryParameters.SEARCH, search)
-                .with(QueryParameters.KEYS_ONLY, values && !count ? null : true));
+                .with(QueryParameters.KEYS_ONLY, (values && !count) ? null : true));
         if (count) {
             return search == null ? countAll(range) : countMatches(range);
         }

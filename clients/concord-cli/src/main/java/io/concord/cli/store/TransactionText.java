@@ -13,6 +13,7 @@ import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 record TransactionText(String json, boolean isOfEntries) {
     static final String USE_IMPORT = ". To load entries, use 'concord import FILE'";
 
+    private static final Pattern EMPTY = Pattern.compile("\\s*\\{\\s*}\\s*");
     private static final String WHAT = "the transaction";
     private static final String LIMIT =
             "for any request, and by default 4194304 for the keys and values (concord.limits.transaction-bytes-max)";
@@ -52,7 +54,8 @@ record TransactionText(String json, boolean isOfEntries) {
         if (whole.containsKey("key")) {
             return puts(List.of(text));
         }
-        if (Stream.of("compare", "then", "else").noneMatch(whole::containsKey)) {
+        if (!EMPTY.matcher(text).matches()
+                && Stream.of("compare", "then", "else").noneMatch(whole::containsKey)) {
             throw refused("the input is no transaction: it must be a JSON object with 'compare', 'then' or 'else'");
         }
         return new TransactionText(text, false);

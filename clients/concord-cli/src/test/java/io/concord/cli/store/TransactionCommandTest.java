@@ -53,6 +53,11 @@ class TransactionCommandTest {
     }
 
     @Test
+    void an_empty_object_is_a_transaction_without_steps() {
+        assertThat(shell.piped("{}\n", "txn")).isZero();
+    }
+
+    @Test
     void input_that_is_no_transaction_is_refused_before_anything_is_sent() {
         var causes = Map.ofEntries(
                 Map.entry(ENTRY + " " + ENTRY, "more follows after the end of the first value"),
@@ -66,7 +71,7 @@ class TransactionCommandTest {
                 Map.entry("{\"key\":\"a\",\"value\":\"\\ud800\"}", "lone surrogate"),
                 Map.entry("KEY  REVISION\na  1", "not valid JSON from line 1"),
                 Map.entry("[" + ENTRY + "]", "no transaction"),
-                Map.entry("{}", "no transaction"),
+                Map.entry("{\"a\":1}", "no transaction"),
                 Map.entry("7", "no transaction"),
                 Map.entry("", "empty"),
                 Map.entry("[".repeat(1_000_000), "the limit is 999 levels"),
