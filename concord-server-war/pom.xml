@@ -151,6 +151,11 @@
           <outdatedCheckPath>/</outdatedCheckPath>
           <!-- Also creates a jar with the classes, for Open Liberty's directory 'gate', the benchmarks and tests. -->
           <attachClasses>true</attachClasses>
+          <!--
+            No fixed time for the entries. Open Liberty caches the jars of a WAR by name and time, so after an upgrade it would run
+            those of the earlier release.
+          -->
+          <outputTimestamp>-</outputTimestamp>
         </configuration>
       </plugin>
     </plugins>
