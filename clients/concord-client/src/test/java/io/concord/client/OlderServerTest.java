@@ -19,6 +19,7 @@ class OlderServerTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             404 | not-found          | no such path; entries are at /v1/kv/{key}                         | server-too-old
             400 | invalid-request    | query parameter 'search' is unknown; this request accepts: prefix | server-too-old
+            400 | invalid-request    | query parameter 'search' is not known here; known: prefix         | server-too-old
             404 | not-found          | the history has no such change of 'no such path'                  | not-found
             409 | upgrade-unfinished | history, undo, import, copy and move need format level 2          | upgrade-unfinished
             """)

@@ -1,5 +1,6 @@
 package io.concord.cli.remote;
 
+import io.concord.core.protocol.UnknownRequest;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import java.util.function.Supplier;
@@ -7,10 +8,6 @@ import java.util.regex.Pattern;
 
 /** Explains the answer of a server whose release does not know a route or a query parameter yet. */
 public final class OldServer {
-    /** Released servers have no code of their own for this, so their words decide. */
-    private static final Pattern UNKNOWN =
-            Pattern.compile("no such path;|query parameter '[a-z-]+' is (unknown|not known here);");
-
     private OldServer() {}
 
     /**
@@ -22,7 +19,7 @@ public final class OldServer {
         try {
             return request.get();
         } catch (CommandFailure e) {
-            if (!UNKNOWN.matcher(String.valueOf(e.getMessage())).lookingAt()) {
+            if (!UnknownRequest.isDetail(String.valueOf(e.getMessage()))) {
                 throw e;
             }
             throw new CommandFailure(

@@ -1,5 +1,6 @@
 package io.concord.cli.store;
 
+import io.concord.cli.remote.OldServer;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.Terminal;
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * at the current revision, so that a long search ends on a busy cluster, too.
  */
 final class ListPages {
-    private static final Pattern UNKNOWN = Pattern.compile("query parameter '(separator|search)' is unknown");
-
     private final RemoteCluster cluster;
     private final Terminal terminal;
     private final Request request;
@@ -69,20 +68,9 @@ final class ListPages {
     }
 
     private JsonObject send(long limit) {
-        try {
-            return cluster.send(request.with(QueryParameters.FROM, from)
-                            .with(QueryParameters.LIMIT, limit)
-                            .with(QueryParameters.CURSOR, cursor))
-                    .json();
-        } catch (CommandFailure failure) {
-            var unknown = UNKNOWN.matcher(String.valueOf(failure.getMessage()));
-            if (failure.is(ErrorCode.INVALID_REQUEST) && unknown.find()) {
-                throw new CommandFailure(
-                        ExitCodes.REFUSED,
-                        "the server is too old for --" + unknown.group(1)
-                                + "; upgrade all members, or list without this option");
-            }
-            throw failure;
-        }
+        var page = request.with(QueryParameters.FROM, from)
+                .with(QueryParameters.LIMIT, limit)
+                .with(QueryParameters.CURSOR, cursor);
+        return OldServer.refusing(() -> cluster.send(page)).json();
     }
 }

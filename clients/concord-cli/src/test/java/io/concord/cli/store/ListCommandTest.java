@@ -120,7 +120,10 @@ class ListCommandTest {
         assertThat(shell.concord("list --search a --count", released)).isEqualTo(ExitCodes.REFUSED);
 
         assertThat(shell.out.toString()).isEmpty();
-        assertThat(shell.err.toString()).contains("too old for --separator", "too old for --search");
+        assertThat(shell.err.toString().lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("the server is too old", "'separator'"),
+                        line -> assertThat(line).contains("the server is too old", "'search'"));
         assertThat(rows("list --count", released)).containsExactly("7");
     }
 

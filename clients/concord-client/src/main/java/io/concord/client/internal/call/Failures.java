@@ -1,5 +1,6 @@
 package io.concord.client.internal.call;
 
+import io.concord.core.protocol.UnknownRequest;
 import io.concord.client.ConcordException;
 import io.concord.client.IndeterminateException;
 import io.concord.client.RefusedException;
@@ -10,10 +11,6 @@ import java.util.regex.Pattern;
 
 /** Creates and recognizes the exceptions of the client. */
 public final class Failures {
-    /** Releases refuse an unknown route or parameter with general codes, so only their words tell these refusals from others. */
-    private static final Pattern UNKNOWN_TO_SERVER = Pattern.compile(
-            " was refused: (not-found: no such path|invalid-request: query parameter '[a-z-]+' is unknown)");
-
     private Failures() {}
 
     public static ConcordException exception(Failure failure) {
@@ -26,18 +23,19 @@ public final class Failures {
 
     /** Returns the failure of a request that older releases do not know. It says so if the member is one of them. */
     static Throwable ofNewRequest(String subject, Throwable failure) {
-        var message = String.valueOf(failure.getMessage());
-        return failure instanceof RefusedException
-                        && message.startsWith(subject)
-                        && UNKNOWN_TO_SERVER
-                                .matcher(message)
-                                .region(subject.length(), message.length())
-                                .lookingAt()
+        return failure instanceof RefusedException refused && UnknownRequest.isDetail(detailOf(subject, refused))
                 ? new RefusedException(
                         "server-too-old",
                         subject + " was refused: server-too-old: the server runs a release that cannot do this."
                                 + " Upgrade all members, then run 'concord upgrade finish'")
                 : failure;
+    }
+
+    /** Returns the server's own words in a refusal; empty if there are none. */
+    private static String detailOf(String subject, RefusedException refused) {
+        var head = subject + " was refused: " + refused.code() + ": ";
+        var message = String.valueOf(refused.getMessage());
+        return message.startsWith(head) ? message.substring(head.length()) : "";
     }
 
     public static UnavailableException closed() {
