@@ -124,7 +124,7 @@ public final class Concord extends CommandGroup {
 
     private static CommandLine commandLine(
             Path home, Terminal terminal, InputStream in, OutputStream out, String... arguments) {
-        var commands = commands(home, in, out);
+        var commands = commands(home, out);
         if (arguments.length > 0 && commands.containsKey(arguments[0]) && !arguments[0].equals(GENERATE_COMPLETION)) {
             commands.keySet().retainAll(Set.of(arguments[0]));
         }
@@ -145,7 +145,7 @@ public final class Concord extends CommandGroup {
     }
 
     /** Returns a factory for each command, by name. Picocli takes longer to create all commands than most of them run. */
-    private static Map<String, Supplier<Object>> commands(Path home, InputStream in, OutputStream out) {
+    private static Map<String, Supplier<Object>> commands(Path home, OutputStream out) {
         var commands = new LinkedHashMap<String, Supplier<Object>>();
         commands.put("get", () -> new GetCommand(out));
         commands.put("put", PutCommand::new);
@@ -155,7 +155,7 @@ public final class Concord extends CommandGroup {
         commands.put("watch", WatchCommand::new);
         commands.put("txn", TransactionCommand::new);
         commands.put("history", HistoryCommand::new);
-        commands.put("diff", () -> new DiffCommand(in));
+        commands.put("diff", DiffCommand::new);
         commands.put("undo", UndoCommand::new);
         commands.put("export", () -> new ExportCommand(out));
         commands.put("import", ImportCommand::new);

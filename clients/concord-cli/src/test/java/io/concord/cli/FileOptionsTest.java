@@ -2,6 +2,8 @@ package io.concord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import io.concord.cli.dev.keys.TestCertificates;
 import io.concord.cli.remote.FakeEndpoints;
 import io.concord.core.audit.AuditLine;
@@ -147,11 +149,12 @@ class FileOptionsTest {
         assertThat(Path.of("-")).doesNotExist();
     }
 
-    @Test
-    void standard_input_stands_for_one_file_only() {
+    @ParameterizedTest
+    @ValueSource(strings = {"put k", "diff --prefix a/ --file -"})
+    void standard_input_stands_for_one_file_only(String command) {
         var input = new ByteArrayInputStream(new byte[] {'x'});
 
-        assertThat(run("put k --token-file FILE --endpoint " + FakeEndpoints.closedPort(), "-", input))
+        assertThat(run(command + " --token-file FILE --endpoint " + FakeEndpoints.closedPort(), "-", input))
                 .isEqualTo(2);
 
         assertThat(shell.err.toString()).contains("standard input is needed for two things");

@@ -63,7 +63,6 @@ public final class BackupCommand extends CommandGroup {
 
         @Override
         public Integer call() {
-            BackupDirectory.refuseDash("--dir", directory);
             var backups = new BackupDirectory(directory)
                     .list().stream().map(ListAll::json).toList();
             return show(

@@ -75,9 +75,9 @@ final class BackupCreateCommand extends RemoteCommand {
 
     private void requireSense() {
         var file = target.file;
-        if (InputFile.isDash(file != null ? file : Objects.requireNonNull(target.directory))) {
+        if (file != null && InputFile.isDash(file)) {
             throw usage(
-                    "a backup cannot go to standard output or a pipe, because it is checked on disk before it counts; name a file");
+                    "a backup cannot go to standard output or a pipe, because this command verifies it on disk; name a file");
         }
         // Symbolic links are not followed, because the backup would replace the link itself.
         if (file != null

@@ -44,18 +44,6 @@ record BackupDirectory(Path path) {
                 + ".backup";
     }
 
-    /**
-     * Refuses {@code -} as the name of a directory, because users mean a pipe by it.
-     *
-     * @param argument the name of the option or operand
-     */
-    static void refuseDash(String argument, Path directory) {
-        if (InputFile.isDash(directory)) {
-            throw CommandFailure.usage(
-                    argument + " needs a directory, and - is no directory. A directory of that name is ./-");
-        }
-    }
-
     /** Returns the backups, newest first. */
     List<Item> list() {
         try (var files = Files.list(path)) {

@@ -39,8 +39,6 @@ final class BackupSalvageCommand extends ResultCommand {
 
     @Override
     public Integer call() {
-        BackupDirectory.refuseDash("DATA_DIR", data);
-        BackupDirectory.refuseDash("--dir", directory);
         var stored = read();
         var state = decidedOnly ? stored.decided() : stored.all();
         var header = stored.header(state, version(), System.currentTimeMillis());

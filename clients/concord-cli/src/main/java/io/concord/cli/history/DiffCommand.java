@@ -37,8 +37,6 @@ import picocli.CommandLine.Parameters;
 public final class DiffCommand extends RemoteCommand {
     private static final int PAGE_MAX = 1_000;
 
-    private final InputStream input;
-
     @Mixin
     private NamespaceOption namespace = new NamespaceOption();
 
@@ -71,11 +69,6 @@ public final class DiffCommand extends RemoteCommand {
 
     private long count;
 
-    /** @param input is read for {@code --file -} */
-    public DiffCommand(InputStream input) {
-        this.input = input;
-    }
-
     @Override
     public Integer call() {
         count = 0;
@@ -95,8 +88,8 @@ public final class DiffCommand extends RemoteCommand {
             throw usage(
                     "--file is compared with the present entries of a prefix; give --prefix, and no KEY, --from or --to");
         }
-        new FileDiff(given, format, namespace.name(), prefix)
-                .forEachPage(access().cluster(), terminal(), input, this::printPage);
+        new FileDiff(input(given), format, namespace.name(), prefix)
+                .forEachPage(access().cluster(), terminal(), this::printPage);
     }
 
     private void compareStates() {

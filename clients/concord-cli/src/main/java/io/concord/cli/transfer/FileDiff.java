@@ -16,15 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format null to find it by the file's name and contents
  */
-public record FileDiff(Path file, @Nullable FileFormat format, String namespace, String prefix) {
+public record FileDiff(InputFile file, @Nullable FileFormat format, String namespace, String prefix) {
     /**
      * Passes on at least one answer of a dry run, in which {@code before} is the cluster's entry and {@code after} the file's.
      *
-     * @param in standard input
      * @throws io.concord.cli.console.CommandFailure if the file has a mistake, or the cluster refuses
      */
-    public void forEachPage(RemoteCluster cluster, Terminal terminal, InputStream in, Consumer<JsonObject> page) {
-        try (var input = new InputFile(file, new StandardInput(in)).repeatable()) {
+    public void forEachPage(RemoteCluster cluster, Terminal terminal, Consumer<JsonObject> page) {
+        try (var input = file.repeatable()) {
             var source = EntryFile.of(input, format);
             var selection = Selection.of(source, namespace, prefix, null).withLeaseTtl("keep");
             new Import(cluster, terminal, source, selection)

@@ -1,5 +1,6 @@
 package io.concord.cli.transfer;
 
+import io.concord.cli.console.NodeLimits;
 import io.concord.core.model.InvalidValueException;
 import jakarta.json.JsonException;
 import jakarta.json.spi.JsonProvider;
@@ -24,8 +25,8 @@ final class JsonTokens {
 
     private static final JsonParserFactory PARSERS = JSON.createParserFactory(Map.of());
 
-    /** The parser fails at 1,000. */
-    private static final int DEPTH_MAX = 999;
+    /** The parser itself fails at the next level. */
+    private static final int DEPTH_MAX = NodeLimits.JSON_DEPTH_MAX;
 
     private final JsonParser parser;
     private final long linesBefore;
