@@ -1,5 +1,6 @@
 package io.concord.server.http.history;
 
+import io.concord.server.http.requests.BoundedBody;
 import io.concord.core.command.Edit;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Expiry;
@@ -50,7 +51,7 @@ public class ImportResource extends EditResource {
     public CompletionStage<Response> importEntries(InputStream body) {
         var query = editQuery(QueryParameters.PRUNE);
         var editor = editor(query);
-        var object = JsonBody.read(request, body, BODY_BYTES_MAX);
+        var object = JsonBody.read(request, body, new BoundedBody("the body", BODY_BYTES_MAX, "for an import; send it in parts"));
         JsonMembers.requireKnown(object, "the import", Set.of(ENTRIES));
         if (!object.containsKey(ENTRIES)) {
             throw RequestFailure.invalid("the import needs the member '" + ENTRIES + "'");
