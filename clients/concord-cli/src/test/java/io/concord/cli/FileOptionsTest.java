@@ -157,7 +157,7 @@ class FileOptionsTest {
         assertThat(run(command + " --token-file FILE --endpoint " + FakeEndpoints.closedPort(), "-", input))
                 .isEqualTo(2);
 
-        assertThat(shell.err.toString()).contains("standard input is needed for two things");
+        assertThat(shell.err.toString()).contains("standard input is needed for two inputs");
     }
 
     private void fails(String line, int code) {

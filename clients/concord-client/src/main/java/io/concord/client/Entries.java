@@ -262,7 +262,7 @@ public interface Entries<V> {
     /**
      * Prepares to copy all entries with a prefix to another prefix, with their tags and times to live.
      *
-     * @param overwrite whether to replace entries with other contents. Otherwise such an entry refuses the whole copy, with the code
+     * @param overwrite whether to replace entries with other contents. Otherwise the copy is refused if there is one, with the code
      *     {@code precondition-failed}
      */
     default Edit<V> prepareCopy(String fromPrefix, String toPrefix, boolean overwrite) {

@@ -73,8 +73,7 @@ public record HistoryService(StoreService store) {
     public CompletionStage<Reply> undo(WriteContext write, long revision) {
         var caller = write.caller();
         return store.read(caller, ANY_ENTRY, write.deadline()).thenCompose(view -> {
-            // The history may have dropped the commit since an earlier attempt took it back. A refusal would then be
-            // untrue.
+            // An earlier attempt may have succeeded, and the history may have dropped the commit since.
             var earlier = view.outcomeOf(caller.author(), write.requestId())
                     .filter(outcome -> outcome instanceof Edited && outcome.revision() > revision);
             return earlier.isPresent() && !isWhole(view.past().changesOf(revision))

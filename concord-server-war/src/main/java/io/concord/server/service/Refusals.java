@@ -158,7 +158,7 @@ public record Refusals(String subject)
                 new RequestFailure(
                         ErrorCode.PRECONDITION_FAILED,
                         name
-                                + " exists with other contents, so nothing was changed; allow to overwrite it, or choose another prefix");
+                                + " exists with other contents, so nothing was changed; allow overwriting, or choose another prefix");
             case INVALID_KEY ->
                 new RequestFailure(
                         ErrorCode.INVALID_KEY,

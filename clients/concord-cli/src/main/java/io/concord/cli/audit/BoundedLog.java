@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A file that ends early if it is clearly no audit log. Otherwise endless input would never end, or fill the heap with faults. */
+/** A file that ends early if it is clearly not an audit log. Otherwise endless input would never end, or fill the heap with faults. */
 final class BoundedLog extends FilterInputStream {
     private static final int FAULTS_MAX = 100_000;
 

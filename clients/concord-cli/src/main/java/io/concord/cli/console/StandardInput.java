@@ -16,7 +16,7 @@ public final class StandardInput {
     /** Returns the stream. Closing it leaves standard input open. */
     InputStream take() {
         if (isTaken.getAndSet(true)) {
-            throw CommandFailure.usage("standard input is needed for two things, but can be read only once;"
+            throw CommandFailure.usage("standard input is needed for two inputs, but can be read only once;"
                     + " give one of them as a file, or as <(command)");
         }
         return new FilterInputStream(in) {

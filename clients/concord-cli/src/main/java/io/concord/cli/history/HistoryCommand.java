@@ -108,7 +108,7 @@ public final class HistoryCommand extends RemoteCommand {
         return limit;
     }
 
-    /** A prefix without versions is no failure, as in {@code list}. */
+    /** A prefix without versions is not a failure, as in {@code list}. */
     private int none(Selection selection, boolean isKept) {
         var message = "the history has no versions of " + selection;
         if (commit != null) {

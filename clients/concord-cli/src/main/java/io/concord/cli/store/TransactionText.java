@@ -56,7 +56,7 @@ record TransactionText(String json, boolean isOfEntries) {
         }
         if (!EMPTY.matcher(text).matches()
                 && Stream.of("compare", "then", "else").noneMatch(whole::containsKey)) {
-            throw refused("the input is no transaction: it must be a JSON object with 'compare', 'then' or 'else'");
+            throw refused("the input is not a transaction: it must be a JSON object with 'compare', 'then' or 'else'");
         }
         return new TransactionText(text, false);
     }
@@ -70,7 +70,7 @@ record TransactionText(String json, boolean isOfEntries) {
                 var entry = object(JsonValues.checked(text, line));
                 if (!entry.containsKey("key") || !entry.containsKey("value")) {
                     throw refused(
-                            "line " + line + " is no entry with a key and a value, as 'list --values' prints them");
+                            "line " + line + " is not an entry with a key and a value, as 'list --values' prints them");
                 }
                 var put = builders.createObjectBuilder(entry)
                         .add("op", "put")

@@ -21,7 +21,7 @@ public record FileEntry(long line, String namespace, String key, Value value, Ta
     static final String BINARY = "application/octet-stream";
 
     /**
-     * How long an entry lives.
+     * The time to live of an entry.
      *
      * @param millis the time that is left, for {@link Kind#LIMITED}; 0 or less if it is over
      */
@@ -30,7 +30,7 @@ public record FileEntry(long line, String namespace, String key, Value value, Ta
         public static final Life FOREVER = new Life(Kind.FOREVER, 0);
         public static final Life LEASED = new Life(Kind.LEASED, 0);
 
-        /** What ends an entry. */
+        /** The ways in which an entry expires. */
         public enum Kind {
             BY_DEFAULT,
             FOREVER,

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 final class Import {
     private static final int WARNINGS_MAX = 20;
 
-    /** A smaller source is read too fast for a display of progress in quarters. */
+    /** Only sources of this size or more show their progress in percent. */
     private static final long LARGE_BYTES = 16L * 1024 * 1024;
 
     private final RemoteCluster cluster;
@@ -34,7 +34,7 @@ final class Import {
     private boolean isInParts;
 
     /**
-     * How the entries are written.
+     * The options for writing the entries.
      *
      * @param options adds the user's request id and reason to a write
      */
@@ -87,7 +87,7 @@ final class Import {
         isInParts = true;
         terminal.warn("the import is too large for one commit, so it goes in parts: " + checked.parts() + " for its "
                 + checked.entries() + " entries" + (mode.prune() ? ", and more for the deletions" : "")
-                + ". Applications can see it half done. After a break, run the same command again");
+                + ". Applications can see it half done. If it is interrupted, run the same command again");
         Function<Request, JsonObject> commit = request -> send(request, mode);
         Consumer<Part> write = part -> answers.accept(commit.apply(request(checked.namespace(), part)));
         try (var progress = progress("import")) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
             "Writes the entries of a file or a directory, up to 10,000 in one commit.",
-            "It checks the whole file first. A larger import goes in parts, and can be repeated after a break.",
+            "It checks the whole file first. A larger import goes in parts, and can be repeated after an interruption.",
             "Examples:",
             "  concord import application.yaml --prefix config/shop/ --dry-run",
             "  consul kv export config/ | concord import -"

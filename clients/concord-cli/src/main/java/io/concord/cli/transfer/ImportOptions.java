@@ -80,7 +80,7 @@ public final class ImportOptions {
         }
         if (prune && Prefixes.endsInWord(selection.to())) {
             throw CommandFailure.usage(
-                    "--prune would also delete keys in which the last word of the prefix goes on; write "
+                    "--prune needs a prefix that ends in a separator, because app also matches apple; write "
                             + FileMistake.quoted(selection.to() + "/"));
         }
         if (leaseTtl != null

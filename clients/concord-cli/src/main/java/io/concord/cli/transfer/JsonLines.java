@@ -58,7 +58,7 @@ final class JsonLines {
         }
     }
 
-    /** @param now from when the time until {@code expires} counts */
+    /** @param now the time from which the time to live until {@code expires} is computed */
     static FileEntry parse(String text, long line, Instant now) throws IOException {
         var stripped = text.strip();
         if (!stripped.startsWith("{") || stripped.equals("{")) {

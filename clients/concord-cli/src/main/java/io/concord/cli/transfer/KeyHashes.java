@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
-/** A set of keys in 8 bytes each. It contains every key that was added, and another one with a chance of its size in 2^64. */
+/** A set of keys that stores only their 64-bit hashes. A collision is very rare, and only keeps an entry that should be pruned. */
 final class KeyHashes {
     private final MessageDigest sha256 = Sha256.newDigest();
     private long[] hashes = new long[1024];

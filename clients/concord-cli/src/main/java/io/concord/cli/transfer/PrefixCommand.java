@@ -47,7 +47,7 @@ abstract class PrefixCommand extends ChangeCommand {
 
     @Option(
             names = "--overwrite",
-            description = "Replace entries that have other contents. Without it, such an entry refuses the command.")
+            description = "Replace entries that have other contents. Without it, the command fails if there is one.")
     private boolean overwrite;
 
     @Option(names = "--dry-run", description = "Print the differences without changing anything.")

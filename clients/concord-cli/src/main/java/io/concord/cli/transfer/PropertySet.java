@@ -64,7 +64,7 @@ final class PropertySet {
         if (++values > VALUES_MAX || characters > CHARACTERS_MAX) {
             throw new FileMistake(
                     line,
-                    "the file stands for too much; the limits are " + VALUES_MAX + " values and " + CHARACTERS_MAX
+                    "the file expands to too much data; the limits are " + VALUES_MAX + " values and " + CHARACTERS_MAX
                             + " characters. Look for aliases of aliases");
         }
     }

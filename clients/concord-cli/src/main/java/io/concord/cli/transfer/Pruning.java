@@ -29,7 +29,7 @@ record Pruning(RemoteCluster cluster, String namespace, String prefix, KeyHashes
         return page(1, null).getJsonNumber("count").longValue();
     }
 
-    /** Passes on what a dry run answers, in pages. */
+    /** Passes on the answers of a dry run, page by page. */
     void preview(Consumer<JsonObject> answers) {
         forEachPage((revision, entries) -> {
             var differences = JsonTokens.JSON.createArrayBuilder();

@@ -5,7 +5,7 @@ import io.concord.core.model.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which entries of a source an import takes, and where it puts them.
+ * The entries that an import takes from a source, and their target.
  *
  * @param namespace null for the one that the source names, or else the default
  * @param prefix selects among whole keys, and comes before names
@@ -37,7 +37,7 @@ record Selection(
             return new Key(to + entry.key().substring(prefix.length()));
         } catch (InvalidValueException e) {
             throw new FileMistake(
-                    entry.line(), FileMistake.quoted(entry.key()) + " makes no valid key: " + e.getMessage());
+                    entry.line(), FileMistake.quoted(entry.key()) + " does not give a valid key: " + e.getMessage());
         }
     }
 }

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the text of each format means. */
+/** Tests the entries that an import reads from each format. */
 class FormatsTest {
     private final List<String> warnings = new ArrayList<>();
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class Transfers implements BeforeEachCallback, AfterAllCallback {
     final Shell shell = new Shell();
 
-    /** How a command has ended. */
+    /** The exit code and the output of a command. */
     record Ended(int code, String out, String err) {
         /** Returns the output of a command that must succeed. */
         String ok() {

@@ -215,7 +215,7 @@ final class RaftCluster implements Cluster, Quorum {
     }
 
     /**
-     * Returns the memory that the history may use, or nothing if the state has that number already. The smallest member decides.
+     * Returns the memory that the history may use, or nothing if that has not changed. The smallest member decides.
      * A member that is above its limit only keeps the share from growing: a full disk lowers its limit, and must not cost history.
      */
     OptionalLong newHistoryShare() {

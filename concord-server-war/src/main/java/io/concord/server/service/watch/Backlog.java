@@ -3,7 +3,7 @@ package io.concord.server.service.watch;
 import java.util.Arrays;
 
 /**
- * The revisions that a watcher has yet to receive. Up to 64 are kept exactly; beyond that, the watcher must search the whole
+ * The revisions that a watcher has yet to receive. Up to 64 are kept exactly; beyond that, the watcher must search all
  * recent commits. The size is fixed, so that adding revisions never waits for the watcher.
  */
 final class Backlog {

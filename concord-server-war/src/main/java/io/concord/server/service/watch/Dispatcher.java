@@ -123,9 +123,8 @@ final class Dispatcher implements AutoCloseable {
             return 0;
         }
         if (dispatched + 1 < view.recentCommits().oldestRevision()) {
-            // Too far behind to know which watchers are concerned: each searches the recent commits and finds that a
-            // part is
-            // missing.
+            // Too far behind to know which watchers are concerned. Each searches the recent commits, and finds
+            // that some are missing.
             index.forEach(watcher -> {
                 watcher.backlog().addEverything();
                 wake.accept(watcher);

@@ -94,7 +94,7 @@ public sealed interface Edit extends Operation {
      * Copies all entries of a prefix to another prefix, with their tags and times to live.
      *
      * @param move whether to delete the originals
-     * @param overwrite whether to replace entries with other contents; otherwise such an entry refuses the copy
+     * @param overwrite whether to replace entries with other contents; otherwise the copy is refused if there is one
      */
     record Copy(Scope from, Scope to, boolean move, boolean overwrite) implements Edit {
         public Copy {

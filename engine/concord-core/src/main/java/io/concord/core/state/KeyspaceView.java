@@ -266,8 +266,8 @@ public final class KeyspaceView {
     }
 
     /**
-     * Returns the approximate memory of entries, leases and history in bytes, including those of a restore in progress. The recent commits and
-     * the remembered requests are not included: they are bounded, and deleting entries does not make them smaller.
+     * Returns the approximate memory of entries, leases and history in bytes, including those of a restore in progress. The
+     * recent commits and the remembered requests are not included: they are bounded, and deleting entries does not make them smaller.
      */
     public long memoryBytes() {
         return memoryBytes(contents) + leases.memoryBytes() + history.bytes() + restores.memoryBytes();
