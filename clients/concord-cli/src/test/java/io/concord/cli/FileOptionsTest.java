@@ -2,8 +2,6 @@ package io.concord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.concord.cli.dev.keys.TestCertificates;
 import io.concord.cli.remote.FakeEndpoints;
 import io.concord.core.audit.AuditLine;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every option that names a file takes {@code -} and pipes, or refuses them. */
 class FileOptionsTest {

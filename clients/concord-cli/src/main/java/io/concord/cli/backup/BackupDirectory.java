@@ -1,7 +1,6 @@
 package io.concord.cli.backup;
 
 import io.concord.cli.console.CommandFailure;
-import io.concord.cli.console.InputFile;
 import io.concord.core.backup.BackupHeader;
 import java.io.IOException;
 import java.nio.file.Files;

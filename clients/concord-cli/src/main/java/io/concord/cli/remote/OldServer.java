@@ -1,10 +1,9 @@
 package io.concord.cli.remote;
 
-import io.concord.core.protocol.UnknownRequest;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.core.protocol.UnknownRequest;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** Explains the answer of a server whose release does not know a route or a query parameter yet. */
 public final class OldServer {

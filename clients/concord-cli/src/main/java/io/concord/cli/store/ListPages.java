@@ -1,16 +1,14 @@
 package io.concord.cli.store;
 
-import io.concord.cli.remote.OldServer;
 import io.concord.cli.console.CommandFailure;
-import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.Terminal;
+import io.concord.cli.remote.OldServer;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.transport.Request;
 import jakarta.json.JsonObject;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,9 @@
 package io.concord.cli.transfer;
 
 import io.concord.cli.console.InputFile;
-import io.concord.cli.console.StandardInput;
 import io.concord.cli.console.Terminal;
 import io.concord.cli.remote.RemoteCluster;
 import jakarta.json.JsonObject;
-import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

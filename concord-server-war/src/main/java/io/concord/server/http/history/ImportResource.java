@@ -1,6 +1,5 @@
 package io.concord.server.http.history;
 
-import io.concord.server.http.requests.BoundedBody;
 import io.concord.core.command.Edit;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Expiry;
@@ -15,6 +14,7 @@ import io.concord.server.http.entries.ExpiryParameters;
 import io.concord.server.http.entries.ValueJson;
 import io.concord.server.http.json.JsonBody;
 import io.concord.server.http.json.JsonMembers;
+import io.concord.server.http.requests.BoundedBody;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
@@ -51,7 +51,8 @@ public class ImportResource extends EditResource {
     public CompletionStage<Response> importEntries(InputStream body) {
         var query = editQuery(QueryParameters.PRUNE);
         var editor = editor(query);
-        var object = JsonBody.read(request, body, new BoundedBody("the body", BODY_BYTES_MAX, "for an import; send it in parts"));
+        var object = JsonBody.read(
+                request, body, new BoundedBody("the body", BODY_BYTES_MAX, "for an import; send it in parts"));
         JsonMembers.requireKnown(object, "the import", Set.of(ENTRIES));
         if (!object.containsKey(ENTRIES)) {
             throw RequestFailure.invalid("the import needs the member '" + ENTRIES + "'");

@@ -1,13 +1,12 @@
 package io.concord.client.internal.call;
 
-import io.concord.core.protocol.UnknownRequest;
 import io.concord.client.ConcordException;
 import io.concord.client.IndeterminateException;
 import io.concord.client.RefusedException;
 import io.concord.client.UnavailableException;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.UnknownRequest;
 import io.concord.transport.Failure;
-import java.util.regex.Pattern;
 
 /** Creates and recognizes the exceptions of the client. */
 public final class Failures {
