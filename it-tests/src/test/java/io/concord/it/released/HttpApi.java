@@ -146,13 +146,16 @@ final class HttpApi {
     private Stream<String> content(String start, JsonNode owner, Use use) {
         return owner.path("content")
                 .propertyStream()
-                .flatMap(type -> mediaTypes(type.getKey())
-                        .flatMap(name -> value(start + name, type.getValue().path("schema"), use)));
+                .flatMap(type -> body(start, type.getKey(), type.getValue().path("schema"), use));
     }
 
-    /** A body that may have any content type may have JSON. */
-    private static Stream<String> mediaTypes(String described) {
-        return described.equals("*/*") ? Stream.of(described, "application/json") : Stream.of(described);
+    /** A raw body is any bytes, like a body without a schema. If it allows every content type, it allows JSON. */
+    private Stream<String> body(String start, String mediaType, JsonNode schema, Use use) {
+        if (!schema.path("$ref").asString("").equals(SCHEMAS + "Bytes")) {
+            return value(start + mediaType, schema, use);
+        }
+        return (mediaType.equals("*/*") ? Stream.of(mediaType, "application/json") : Stream.of(mediaType))
+                .map(name -> start + name + ": any");
     }
 
     private Stream<String> schemas() {
@@ -208,10 +211,7 @@ final class HttpApi {
     }
 
     private static String type(JsonNode schema) {
-        // A binary string is any bytes, like a body without a schema.
-        var type = schema.path("format").asString("").equals("binary")
-                ? "any"
-                : schema.path("type").asString("any");
+        var type = schema.path("type").asString("any");
         return schema.has("format") && type.equals("string")
                 ? type + " " + schema.get("format").asString()
                 : type;
