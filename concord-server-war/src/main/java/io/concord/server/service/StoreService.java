@@ -1,5 +1,6 @@
 package io.concord.server.service;
 
+import io.concord.core.access.Access;
 import io.concord.core.access.Decision;
 import io.concord.core.access.Identity;
 import io.concord.core.access.Permission;
@@ -86,6 +87,11 @@ public final class StoreService {
             Caller caller, Optional<Identity> identity, Permission permission, Deadline deadline) {
         return read(caller, identity.isPresent() ? ADMINISTRATION : List.of(), deadline)
                 .thenApply(view -> access.explain(identity.orElse(caller.identity()), view.rules(), permission));
+    }
+
+    /** Returns the caller's permissions by this node's rules, which can be outdated. Needs no permission and no majority. */
+    public Access accessOf(Caller caller) {
+        return access.of(caller.identity(), caller.admittedTo(log.staleView()).rules());
     }
 
     /** Like {@link #read}, but contains at least this revision, and perhaps no later write. */

@@ -1,6 +1,5 @@
 package io.concord.server.http.access;
 
-import io.concord.core.protocol.Routes;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
@@ -9,15 +8,17 @@ import io.concord.server.service.StoreService;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** Explains whether an identity has a permission, and why. */
-@Path(Routes.AUTHZ_EXPLAIN)
+/** Shows the permissions of an identity, and explains them. */
+@Path("/v1/authz")
 @Dependent
 public class AuthzResource extends StoreResource {
     private static final int BODY_BYTES_MAX = 64 * 1024;
@@ -27,8 +28,18 @@ public class AuthzResource extends StoreResource {
         super(store, config);
     }
 
+    /** Shows the caller and all its grants. */
+    @GET
+    @Path("self")
+    public Response self() {
+        query(Set.of());
+        return EntryResponses.json(SelfJson.described(caller(), store.accessOf(caller())))
+                .build();
+    }
+
     /** Explains the caller's own permissions; administrators may ask about any identity. */
     @POST
+    @Path("explain")
     @Consumes(MediaType.WILDCARD)
     public CompletionStage<Response> explain(InputStream body) {
         var query = query(TIMEOUT);

@@ -131,7 +131,7 @@ final class ExplainJson {
         basis.claims().forEach(claims::add);
         return source(basis.source())
                 .add("grant", GrantJson.described(basis.grant()))
-                .add("resolvedKey", basis.key() + (basis.grant().key().isPrefix() ? "**" : ""))
+                .add("resolvedKey", basis.resolvedKey())
                 .add(CLAIMS, claims);
     }
 

@@ -45,11 +45,16 @@ final class GrantJson {
     }
 
     static JsonObjectBuilder described(Grant grant) {
+        return described(grant, grant.key().text());
+    }
+
+    /** @param key takes the place of the grant's pattern */
+    static JsonObjectBuilder described(Grant grant, String key) {
         var verbs = JSON.createArrayBuilder();
         grant.verbs().forEach(verb -> verbs.add(verb.text()));
         return JSON.createObjectBuilder()
                 .add(NAMESPACE, grant.namespace().text())
-                .add(KEY, grant.key().text())
+                .add(KEY, key)
                 .add(VERBS, verbs);
     }
 }

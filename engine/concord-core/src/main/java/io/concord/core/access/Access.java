@@ -48,6 +48,11 @@ public final class Access {
         return bases.usable().size() + bases.unusable().size();
     }
 
+    /** Returns the grants that apply to the identity. */
+    public List<Basis> usableGrants() {
+        return bases.usable();
+    }
+
     /** Returns whether the grants cover the whole permission. */
     public boolean allows(Permission permission) {
         return granted(permission.verb()).covers(permission);

@@ -34,6 +34,11 @@ public record Basis(Source source, Grant grant, Map<String, String> claims, Stri
     /** A grant that does not apply, because the caller's token lacks a claim or has an unusable value for it. */
     public record Unusable(Source source, Grant grant, String claim, boolean missing) {}
 
+    /** Returns {@link #key}, followed by {@code **} if it is a prefix. */
+    public String resolvedKey() {
+        return grant.key().isPrefix() ? key + KeyPattern.ALL.text() : key;
+    }
+
     boolean concerns(Permission permission) {
         return permission.verb().isIn(grant.verbs());
     }
