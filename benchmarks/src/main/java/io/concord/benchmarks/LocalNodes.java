@@ -14,6 +14,7 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
 import io.concord.server.audit.AuditSettings;
 import io.concord.server.config.AccessSettings;
+import io.concord.server.config.ConsoleSettings;
 import io.concord.server.config.Discovery;
 import io.concord.server.config.HttpsSettings;
 import io.concord.server.config.IdentityLimits;
@@ -187,7 +188,8 @@ final class LocalNodes implements AutoCloseable {
                                 ReadBarrier.READ_INDEX),
                         1000,
                         IdentityLimits.NONE,
-                        new AuditSettings(directory.resolve("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of())),
+                        new AuditSettings(directory.resolve("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()),
+                        ConsoleSettings.STANDARD),
                 Clock.systemUTC(),
                 "benchmark",
                 RaftNode.Times.IGNORED);

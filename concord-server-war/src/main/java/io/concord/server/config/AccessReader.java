@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Reads which tokens are accepted. The settings of an identity provider must be complete or absent. */
 final class AccessReader {
-    private static final String ISSUER = "mp.jwt.verify.issuer";
+    static final String ISSUER = "mp.jwt.verify.issuer";
     private static final String AUDIENCES = "mp.jwt.verify.audiences";
     private static final String PUBLIC_KEY_ALGORITHM = "mp.jwt.verify.publickey.algorithm";
     private static final List<String> NEEDED = List.of(ISSUER, AUDIENCES);

@@ -87,7 +87,8 @@ public final class ConfigReader {
                 raft(discovery),
                 values.number(ConfigKey.READY_LAG_ENTRIES_MAX, 1, Integer.MAX_VALUE),
                 identityLimits(),
-                audit());
+                audit(),
+                new ConsoleReader(values).read());
         if (!values.problems().isEmpty()) {
             throw new InvalidConfigurationException(values.problems(), values.isTemporary());
         }

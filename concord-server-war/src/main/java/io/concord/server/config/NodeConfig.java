@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param readyLagEntriesMax a node that is more entries behind the leader is not ready
  * @param identityLimits limits for one identity
  * @param audit settings of the audit log
+ * @param console whether the node serves the console, and how users log in there
  */
 public record NodeConfig(
         String nodeId,
@@ -48,7 +49,8 @@ public record NodeConfig(
         RaftSettings raft,
         long readyLagEntriesMax,
         IdentityLimits identityLimits,
-        AuditSettings audit) {
+        AuditSettings audit,
+        ConsoleSettings console) {
 
     public NodeConfig {
         members = List.copyOf(members);

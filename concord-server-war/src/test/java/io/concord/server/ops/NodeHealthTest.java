@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.server.audit.AuditSettings;
 import io.concord.server.config.AccessSettings;
+import io.concord.server.config.ConsoleSettings;
 import io.concord.server.config.Discovery;
 import io.concord.server.config.HttpsSettings;
 import io.concord.server.config.IdentityLimits;
@@ -149,7 +150,8 @@ class NodeHealthTest {
                         ReadBarrier.READ_INDEX),
                 LAG_ENTRIES_MAX,
                 IdentityLimits.NONE,
-                new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()));
+                new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()),
+                ConsoleSettings.STANDARD);
     }
 
     private static final class PlainBuilder extends HealthCheckResponseBuilder {

@@ -3,6 +3,7 @@ package io.concord.server.raft;
 import io.concord.server.audit.AuditSettings;
 import io.concord.server.config.AccessSettings;
 import io.concord.server.config.ClusterTls;
+import io.concord.server.config.ConsoleSettings;
 import io.concord.server.config.Discovery;
 import io.concord.server.config.HostPort;
 import io.concord.server.config.HttpsSettings;
@@ -200,7 +201,8 @@ public final class TestNodes {
                 raft,
                 config.readyLagEntriesMax(),
                 config.identityLimits(),
-                config.audit());
+                config.audit(),
+                config.console());
     }
 
     /** Deletes a directory that an earlier run left. */
@@ -244,7 +246,8 @@ public final class TestNodes {
                         ReadBarrier.READ_INDEX),
                 1000,
                 IdentityLimits.NONE,
-                new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()));
+                new AuditSettings(Path.of("audit.jsonl"), 1, Duration.ofDays(1), 1, true, Set.of()),
+                ConsoleSettings.STANDARD);
     }
 
     /**

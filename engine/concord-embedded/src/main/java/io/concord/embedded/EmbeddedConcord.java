@@ -89,6 +89,11 @@ public final class EmbeddedConcord implements AutoCloseable {
         return own.endpoint().toString();
     }
 
+    /** Returns the address of the web console, such as {@code http://127.0.0.1:41234/console/}. Log in with {@link #token}. */
+    public String console() {
+        return endpoint() + "/console/";
+    }
+
     /** Returns the bearer token of an administrator, for {@link #endpoint}. */
     public String token() {
         return own.token();

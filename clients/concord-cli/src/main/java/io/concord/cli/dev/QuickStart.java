@@ -34,6 +34,9 @@ record QuickStart(ClusterLayout layout) {
         terminal.print("An admin token, valid for " + TOKEN_VALIDITY.toHours() + " hours:");
         terminal.print(export(token));
         terminal.print("");
+        terminal.print("The console, where you log in with that token:");
+        terminal.print("  " + layout.endpoints().get(0) + "/console/");
+        terminal.print("");
         terminal.print("Try it, in any shell:");
         requests().forEach(terminal::print);
         terminal.print("");

@@ -47,12 +47,21 @@ public class Admission {
      * @throws io.concord.server.service.RequestFailure if the request is refused
      */
     public Admitted admit(HttpServletRequest request, HttpServletResponse response, RequestAuditRecord auditRecord) {
-        RequestHead.of(request).check();
-        TransportRule.check(config.https(), request);
+        admitWithoutCaller(request);
         var caller = callers.of(request, response, auditRecord);
         var identity = RateLimitedIdentity.of(config, caller, request.getRemoteAddr());
         var account = RateLimitedIdentity.admit(limits, identity, request.getContentLengthLong());
         return new Admitted(ReasonHeader.of(request).map(caller::withReason).orElse(caller), identity, account);
+    }
+
+    /**
+     * Checks only the head and the connection, for a path that needs no token.
+     *
+     * @throws io.concord.server.service.RequestFailure if the request is refused
+     */
+    public void admitWithoutCaller(HttpServletRequest request) {
+        RequestHead.of(request).check();
+        TransportRule.check(config.https(), request);
     }
 
     /**

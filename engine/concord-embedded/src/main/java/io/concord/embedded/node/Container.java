@@ -5,6 +5,7 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.WireGate;
 import io.concord.server.http.batch.BatchEndpoint;
 import io.concord.server.http.batch.ConnectionEndpoint;
+import io.concord.server.http.console.ConsoleEndpoint;
 import io.concord.server.http.requests.RequestMeter;
 import io.concord.server.http.requests.StreamThreads;
 import io.concord.server.http.watches.WatchEndpoint;
@@ -34,7 +35,8 @@ final class Container implements AutoCloseable {
     /** In the order in which they see a request. */
     static final List<Class<? extends Filter>> FILTERS = List.of(WireGate.class, WatchEndpoint.class);
 
-    static final List<Class<? extends Servlet>> SERVLETS = List.of(BatchEndpoint.class, ConnectionEndpoint.class);
+    static final List<Class<? extends Servlet>> SERVLETS =
+            List.of(BatchEndpoint.class, ConnectionEndpoint.class, ConsoleEndpoint.class);
 
     private static final String HOST = "localhost";
     private static final RequestMeter NO_METER = (method, path, operation, result, elapsed) -> {};
