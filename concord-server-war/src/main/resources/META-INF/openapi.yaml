@@ -1817,6 +1817,23 @@ paths:
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/authz/self:
+    get:
+      operationId: getSelf
+      tags: [rules]
+      summary: Shows the caller and all its permissions
+      x-concord-role: concord-reader
+      description: |-
+        Every caller may ask, also one without any permission. The node answers from its own copy of the rules, so it needs
+        no majority, and the answer can be outdated.
+      responses:
+        '200': { $ref: '#/components/responses/Self' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
   /v1/txn:
     post:
       operationId: transact
@@ -4143,6 +4160,13 @@ components:
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Decision' }
+    Self:
+      description: The caller and its permissions
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Self' }
     RevocationLifted:
       description: The revocation is lifted
       headers:
@@ -5658,6 +5682,29 @@ components:
         grant: { $ref: '#/components/schemas/Grant' }
         claim: { type: string }
         reason: { type: string }
+    Self:
+      type: object
+      additionalProperties: false
+      required: [subject, groups, admin, grants]
+      properties:
+        subject: { type: string }
+        issuer:
+          description: Missing if authentication is off
+          type: string
+        groups: { type: array, items: { type: string } }
+        expires:
+          description: When the token or certificate expires; missing for never
+          type: string
+          format: date-time
+        admin:
+          description: Whether the caller may manage rules, tokens and the cluster
+          type: boolean
+        grants:
+          description: |-
+            The grants of roles, rules and the token. Their keys have the values of the claims in them, and only a `**` at
+            the end is a wildcard. A grant for one key is left out if a claim makes that key end with `**`.
+          type: array
+          items: { $ref: '#/components/schemas/Grant' }
     Decision:
       type: object
       additionalProperties: false

@@ -69,6 +69,9 @@ public final class Routes {
     /** Explains whether an identity has a permission, and why. */
     public static final String AUTHZ_EXPLAIN = "/v1/authz/explain";
 
+    /** The caller and all its permissions. */
+    public static final String AUTHZ_SELF = "/v1/authz/self";
+
     /**
      * The entries with a tag in all namespaces: {@code /v1/tags/{tag}}, or {@code /v1/tags?tag=} for a tag that cannot be part of
      * a path.
