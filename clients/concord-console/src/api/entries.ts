@@ -1,0 +1,17 @@
+import type { operations } from "../../target/openapi";
+import { api, body, type Entry, type Schemas } from "./client";
+
+export const DEFAULT_NAMESPACE = "default";
+
+type Range = NonNullable<operations["getEntries"]["parameters"]["query"]>;
+
+/** Reads one page of a range. */
+export async function list(query: Range, signal?: AbortSignal): Promise<Schemas["Entries"]> {
+    return (await body(api.GET("/v1/kv", { params: { query }, signal }))) as Schemas["Entries"];
+}
+
+/** Reads one entry, or null. It is read as a range, because a container may rewrite the header with its content type. */
+export async function read(namespace: string, key: string, part: "head" | "whole"): Promise<Entry | null> {
+    const page = await list({ namespace, from: key, to: `${key}\0`, "keys-only": part === "head" });
+    return page.entries[0] ?? null;
+}

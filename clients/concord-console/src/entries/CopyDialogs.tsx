@@ -1,0 +1,163 @@
+import { useEffect, useState } from "preact/hooks";
+import { api, body, type Entry, serverNow } from "../api/client";
+import { read } from "../api/entries";
+import { usePermissions } from "../session/permissions";
+import { ChangeDialog, type WriteHeaders } from "../ui/ChangeDialog";
+import { Checkbox, TextField } from "../ui/Field";
+import { visible } from "../ui/format";
+import { Notice } from "../ui/Notice";
+import { go } from "../ui/route";
+import { contentOf, encoded } from "../value/content";
+import { summaryOf } from "../value/Differences";
+import { Preview, usePreview } from "../value/Preview";
+import { entriesAt } from "./place";
+
+const TYPING_MILLIS = 400;
+
+interface Props {
+    namespace: string;
+    action: "Copy" | "Move";
+    onClose: () => void;
+}
+
+/** The namespace and name that the user types. `settled` says that the user has paused. */
+function useTarget(label: string, fromNamespace: string, fromName: string) {
+    const [target, setTarget] = useState({ namespace: fromNamespace, name: fromName });
+    const [paused, setPaused] = useState(target);
+    useEffect(() => {
+        const timer = setTimeout(() => setPaused(target), TYPING_MILLIS);
+        return () => clearTimeout(timer);
+    }, [target]);
+    const fields = (
+        <div class="fields">
+            <TextField label={label} autofocus value={target.name} onInput={(name) => setTarget({ ...target, name })} />
+            <TextField
+                label="In the namespace"
+                required
+                value={target.namespace}
+                onInput={(namespace) => setTarget({ ...target, namespace })}
+            />
+        </div>
+    );
+    return {
+        ...target,
+        fields,
+        settled: paused === target,
+        differs: target.name !== fromName || target.namespace !== fromNamespace,
+    };
+}
+
+export function CopyFolder({ namespace, prefix, action, onClose }: Props & { prefix: string }) {
+    const target = useTarget("To the folder", namespace, prefix);
+    const [overwrite, setOverwrite] = useState(false);
+    // Without the slash, `a/x` would become `bx`.
+    const to =
+        target.name && !target.name.endsWith("/") && (!prefix || prefix.endsWith("/"))
+            ? `${target.name}/`
+            : target.name;
+    const allowed = usePermissions().may(["read", "write"], target.namespace, { prefix: to });
+    const query = { namespace, prefix, to, "to-namespace": target.namespace, overwrite };
+    const path = action === "Copy" ? "/v1/copy" : "/v1/move";
+    const ready = target.differs && target.settled;
+    const preview = usePreview(
+        [path, query, ready],
+        ready && allowed ? () => body(api.POST(path, { params: { query: { ...query, "dry-run": true } } })) : undefined,
+    );
+
+    async function run(header: WriteHeaders) {
+        return `${summaryOf(await body(api.POST(path, { params: { query, header } })))}.`;
+    }
+
+    return (
+        <ChangeDialog
+            title={`${action} ${visible(prefix) || namespace}`}
+            action={action}
+            wide
+            disabled={!preview.hasChanges}
+            check={preview.confirm}
+            run={run}
+            onClose={onClose}
+            onDone={() => go(entriesAt({ namespace: target.namespace, prefix: to }))}
+        >
+            {target.fields}
+            <Checkbox label="Replace entries that have other contents" checked={overwrite} onChange={setOverwrite} />
+            {ready &&
+                (allowed ? (
+                    <Preview preview={preview} />
+                ) : (
+                    <Notice kind="warn">You may not write to this folder.</Notice>
+                ))}
+        </ChangeDialog>
+    );
+}
+
+function lifeOf({ lease, expires }: Entry) {
+    if (lease !== undefined) return { lease };
+    return { ttl: expires ? `${Math.max(1, Math.ceil((Date.parse(expires) - serverNow()) / 1000))}s` : "never" };
+}
+
+/** Copies or moves one entry by a transaction, because its key as a prefix would include longer keys. */
+export function CopyEntry({ namespace, entry, action, onClose }: Props & { entry: Entry }) {
+    const target = useTarget("To the key", namespace, entry.key);
+    const to = { namespace: target.namespace, key: target.name };
+    const from = { namespace, key: entry.key };
+    const allowed = usePermissions().may(["read", "write"], to.namespace, to);
+    let put: ReturnType<typeof encoded> & ReturnType<typeof lifeOf>;
+
+    async function check() {
+        const [source, occupant] = await Promise.all([
+            read(namespace, from.key, "whole"),
+            read(to.namespace, to.key, "head"),
+        ]);
+        if (occupant) throw new Error(`${to.key} exists. Choose another key, or delete that entry first.`);
+        if (source?.revision !== entry.revision)
+            throw new Error(`${from.key} has changed. Cancel, and look at it again.`);
+        put = { ...encoded(contentOf(source).value), ...lifeOf(source) };
+    }
+
+    async function run(header: WriteHeaders) {
+        const { succeeded } = await body(
+            api.POST("/v1/txn", {
+                params: { header },
+                body: {
+                    compare: [
+                        { ...from, target: "revision", relation: "=", operand: entry.revision },
+                        { ...to, target: "exists", operand: false },
+                    ],
+                    then: [
+                        { op: "put", ...to, ...put, contentType: entry.contentType, tags: entry.tags },
+                        ...(action === "Move" ? [{ op: "delete" as const, ...from }] : []),
+                    ],
+                },
+            }),
+        );
+        if (!succeeded) throw new Error("Nothing was written, because one of the two keys has just changed.");
+        return `${action === "Copy" ? "Copied" : "Moved"} to ${to.key}.`;
+    }
+
+    return (
+        <ChangeDialog
+            title={`${action} ${visible(entry.key)}`}
+            action={action}
+            disabled={!target.differs || !allowed || !to.key}
+            check={check}
+            run={run}
+            onClose={onClose}
+            onDone={() => go(entriesAt(to))}
+        >
+            {target.fields}
+            {target.differs && (
+                <Notice kind={allowed ? "info" : "warn"}>
+                    {allowed ? (
+                        <>
+                            This creates <code>{visible(to.key)}</code> with the same value, content type, tags and time
+                            to live{action === "Move" && ", and deletes the original"}.
+                        </>
+                    ) : (
+                        "You may not write this key."
+                    )}
+                </Notice>
+            )}
+        </ChangeDialog>
+    );
+}

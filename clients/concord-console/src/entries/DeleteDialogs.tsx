@@ -1,0 +1,117 @@
+import { useQuery } from "@tanstack/preact-query";
+import { useState } from "preact/hooks";
+import { api, body, type Entry, type Schemas } from "../api/client";
+import { list } from "../api/entries";
+import { every } from "../api/live";
+import { ChangeDialog, type WriteHeaders } from "../ui/ChangeDialog";
+import { Concealed, isSession } from "../ui/Concealed";
+import { TextField } from "../ui/Field";
+import { count, entries, size, visible } from "../ui/format";
+import { Loaded } from "../ui/Loaded";
+import { Notice } from "../ui/Notice";
+import { go } from "../ui/route";
+import { entriesAt, parentOf, type Place } from "./place";
+
+const SAMPLE = 8;
+
+/** Says whether a deletion can be undone. */
+function Undoable({ place }: { place: Place }) {
+    const { data } = useQuery({
+        queryKey: ["policy", place],
+        queryFn: () => body(api.GET("/v1/history", { params: { query: { ...place, limit: 1, "keys-only": true } } })),
+        ...every(60_000),
+    });
+    if (!data) return null;
+    return data.policy && data.policy.versions !== 0 ? (
+        <p class="muted">
+            The history keeps <code>{data.policy.prefix || place.namespace}</code>, so you can undo this within its
+            limits.
+        </p>
+    ) : (
+        <Notice kind="warn">No history keeps all of this, so you cannot undo it.</Notice>
+    );
+}
+
+export function DeleteEntry({ namespace, entry, onClose }: { namespace: string; entry: Entry; onClose: () => void }) {
+    const { key } = entry;
+    async function run(header: WriteHeaders) {
+        await api.DELETE("/v1/kv", {
+            params: { query: { namespace, key }, header: { ...header, "If-Match": `"${entry.revision}"` } },
+        });
+        return `Deleted ${key}.`;
+    }
+    return (
+        <ChangeDialog
+            title="Delete the entry"
+            action="Delete"
+            danger
+            run={run}
+            onClose={onClose}
+            onDone={() => go(entriesAt({ namespace, prefix: parentOf(key) }))}
+        >
+            <p>
+                <code>{visible(key)}</code>, {size(entry.bytes ?? 0)}, at revision {entry.revision}
+            </p>
+            <Undoable place={{ namespace, key }} />
+        </ChangeDialog>
+    );
+}
+
+export function DeleteFolder({
+    namespace,
+    prefix,
+    onClose,
+}: {
+    namespace: string;
+    prefix: string;
+    onClose: () => void;
+}) {
+    const [typed, setTyped] = useState("");
+    const sample = useQuery({
+        queryKey: ["sample", namespace, prefix],
+        queryFn: () => list({ namespace, prefix, "keys-only": true, limit: SAMPLE }),
+        gcTime: 0,
+    });
+    async function run(header: WriteHeaders) {
+        const answer = await body(api.DELETE("/v1/kv", { params: { query: { namespace, prefix }, header } }));
+        return `Deleted ${entries((answer as Schemas["RangeDeleted"]).deleted)}.`;
+    }
+    return (
+        <ChangeDialog
+            title="Delete the folder"
+            action="Delete"
+            danger
+            disabled={typed !== prefix || !sample.data}
+            run={run}
+            onClose={onClose}
+            onDone={() => go(entriesAt({ namespace, prefix: parentOf(prefix) }))}
+        >
+            <Loaded query={sample}>
+                {(page) => (
+                    <>
+                        <p>
+                            This deletes <strong>{entries(page.count)}</strong>: all keys that begin with{" "}
+                            <code>{visible(prefix)}</code>.
+                        </p>
+                        <Concealed when={page.entries.some(({ key }) => isSession(key))} what="sessions">
+                            <ul class="mono sample">
+                                {page.entries.map(({ key }) => (
+                                    <li key={key}>{visible(key)}</li>
+                                ))}
+                                {page.count > SAMPLE && <li class="muted">and {count(page.count - SAMPLE)} more</li>}
+                            </ul>
+                        </Concealed>
+                    </>
+                )}
+            </Loaded>
+            <Undoable place={{ namespace, prefix }} />
+            <TextField
+                label="Type the folder to confirm"
+                autofocus
+                placeholder={prefix}
+                value={typed}
+                onInput={setTyped}
+            />
+        </ChangeDialog>
+    );
+}

@@ -1,0 +1,60 @@
+import { useQuery } from "@tanstack/preact-query";
+import { api, body } from "../api/client";
+import { nameOf, usePermissions } from "../session/permissions";
+import { visible } from "../ui/format";
+import { go } from "../ui/route";
+import { partsOf, type Place } from "./place";
+import "./entries.css";
+
+interface Props {
+    place: Place;
+    addressOf: (place: Place) => string;
+}
+
+/** Chooses among the namespaces that the user may read. */
+export function NamespaceChoice({ place, addressOf }: Props) {
+    const user = usePermissions();
+    const { data } = useQuery({
+        queryKey: ["namespaces"],
+        queryFn: () => body(api.GET("/v1/namespaces")),
+        enabled: user.may("read", "*", { prefix: "" }),
+    });
+    const known = [place.namespace, ...(data?.namespaces.map(({ namespace }) => namespace) ?? user.namespaces())];
+    return (
+        <label class="row namespace">
+            <span class="muted">Namespace</span>
+            <select
+                value={place.namespace}
+                onChange={(event) => go(addressOf({ namespace: event.currentTarget.value, prefix: "" }))}
+            >
+                {[...new Set(known.map((name) => (name === "*" ? "default" : name)))].sort().map((name) => (
+                    <option key={name} value={name}>
+                        {name}
+                    </option>
+                ))}
+            </select>
+        </label>
+    );
+}
+
+/** The way from the namespace to the place, with a link for each folder. */
+export function Crumbs({ place, addressOf }: Props) {
+    const parts = partsOf(nameOf(place));
+    const crumbs = [
+        { label: place.namespace, prefix: "" },
+        ...parts.map((part, index) => ({ label: visible(part), prefix: parts.slice(0, index + 1).join("") })),
+    ];
+    return (
+        <nav class="crumbs mono" aria-label="Folders">
+            {crumbs.map(({ label, prefix }, index) =>
+                index === parts.length ? (
+                    <h2 key={prefix}>{label}</h2>
+                ) : (
+                    <a key={prefix} href={addressOf({ namespace: place.namespace, prefix })}>
+                        {label}
+                    </a>
+                ),
+            )}
+        </nav>
+    );
+}

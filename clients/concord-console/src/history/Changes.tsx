@@ -1,0 +1,186 @@
+import { useInfiniteQuery } from "@tanstack/preact-query";
+import { X } from "lucide-preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { api, body, type Schemas } from "../api/client";
+import { once } from "../api/live";
+import { historyAt, type Place } from "../entries/place";
+import { usePermissions } from "../session/permissions";
+import { Field } from "../ui/Field";
+import { Loaded, More } from "../ui/Loaded";
+import { go, href } from "../ui/route";
+import { Time } from "../ui/Time";
+import { Differences } from "../value/Differences";
+import { type Undo, UndoDialog } from "./UndoDialog";
+
+const PAGE = 20;
+
+/** Two revisions to compare. */
+export interface Selection {
+    from: number;
+    to: number;
+}
+
+const readDiff = (place: Place, { from, to }: Selection, cursor?: string) =>
+    body(
+        api.GET("/v1/diff", {
+            params: { query: { ...place, from: String(from), to: String(to), cursor, limit: PAGE } },
+        }),
+    );
+
+/** Reads a page of differences. For a folder, a single commit is compared key by key: the folder may have keys without a history. */
+async function readChanges(
+    place: Place,
+    selection: Selection,
+    cursor?: string,
+): Promise<Omit<Schemas["Differences"], "revision">> {
+    if (place.key !== undefined || selection.from !== selection.to - 1) return readDiff(place, selection, cursor);
+    const commit = await body(
+        api.GET("/v1/history", {
+            params: { query: { revision: selection.to, cursor, limit: PAGE, "keys-only": true } },
+        }),
+    );
+    const diffs = await Promise.all(
+        commit.versions.map(({ namespace, key }) => readDiff({ namespace, key }, selection)),
+    );
+    return { differences: diffs.flatMap((diff) => diff.differences), cursor: commit.cursor };
+}
+
+interface Props {
+    place: Place;
+    selection: Selection;
+    versions: Schemas["Version"][];
+    /** One policy keeps the whole place, so that it can be compared and restored as a whole. */
+    isKept: boolean;
+}
+
+/** The differences of a place between two revisions, and the ways back. */
+export function Changes({ place, selection, versions, isKept }: Props) {
+    const { from, to } = selection;
+    const undoes = usePermissions().may(["read", "write", "delete"], place.namespace, place);
+    const [undo, setUndo] = useState<Undo>();
+    const panel = useRef<HTMLElement>(null);
+    useEffect(() => panel.current?.scrollIntoView({ block: "nearest" }), [to]);
+    const query = useInfiniteQuery({
+        queryKey: ["diff", place, selection],
+        queryFn: ({ pageParam }) => readChanges(place, selection, pageParam),
+        initialPageParam: undefined as string | undefined,
+        getNextPageParam: (page) => page.cursor,
+        ...once,
+    });
+    const commit = versions.find(({ revision }) => revision === to);
+    const isNewest = versions[0]?.revision === to;
+    const what = place.key === undefined ? "folder" : "entry";
+    const select = (changed: Selection) => go(href("history", { ...place, ...changed }));
+
+    return (
+        <section class="card changes" ref={panel}>
+            <header>
+                <h2 class="grow">{from === to - 1 ? `Revision ${to}` : `From revision ${from} to ${to}`}</h2>
+                <a class="button quiet" href={historyAt(place)} title="Close">
+                    <X />
+                </a>
+            </header>
+            <div class="stack padded">
+                {commit && from === to - 1 && (
+                    <p class="why">
+                        <bdi>{commit.author}</bdi>, <Time at={commit.time} /> <bdi class="muted">{commit.reason}</bdi>
+                    </p>
+                )}
+                {isKept && (
+                    <div class="fields">
+                        <RevisionChoice
+                            label="Compare"
+                            value={from}
+                            versions={versions.filter(({ revision }) => revision < to)}
+                            previous={to - 1}
+                            onChange={(chosen) => select({ from: chosen, to })}
+                        />
+                        <RevisionChoice
+                            label="With"
+                            value={to}
+                            versions={versions}
+                            onChange={(chosen) =>
+                                select({ from: from < Math.min(chosen, to - 1) ? from : chosen - 1, to: chosen })
+                            }
+                        />
+                    </div>
+                )}
+                <Loaded query={query}>
+                    {({ pages }) => {
+                        const differences = pages.flatMap((page) => page.differences);
+                        return differences.length > 0 ? (
+                            <Differences key={`${from} ${to}`} differences={differences} />
+                        ) : (
+                            <p class="muted">The contents are the same.</p>
+                        );
+                    }}
+                </Loaded>
+                <More query={query} />
+            </div>
+            {undoes && (
+                <footer class="row end">
+                    {!isNewest && isKept && (
+                        <button
+                            onClick={() =>
+                                setUndo({
+                                    title: `Restore the ${what} as it was at revision ${to}`,
+                                    query: { ...place, to: String(to) },
+                                })
+                            }
+                        >
+                            Restore revision {to}
+                        </button>
+                    )}
+                    {isNewest && place.key !== undefined && (
+                        <button
+                            onClick={() =>
+                                setUndo({
+                                    title: "Undo the last change of the entry",
+                                    query: { ...place, to: String(to - 1) },
+                                })
+                            }
+                        >
+                            Undo for this entry
+                        </button>
+                    )}
+                    <button
+                        onClick={() =>
+                            setUndo({ title: `Undo all changes of revision ${to}`, query: { revision: to } })
+                        }
+                    >
+                        Undo the whole commit
+                    </button>
+                </footer>
+            )}
+            {undo && <UndoDialog undo={undo} onClose={() => setUndo(undefined)} onDone={() => go(historyAt(place))} />}
+        </section>
+    );
+}
+
+interface ChoiceProps {
+    label: string;
+    value: number;
+    versions: Schemas["Version"][];
+    /** The revision that stands for the state before the compared change. */
+    previous?: number;
+    onChange: (revision: number) => void;
+}
+
+function RevisionChoice({ label, value, versions, previous, onChange }: ChoiceProps) {
+    const options = new Map([[value, `Revision ${value}`]]);
+    for (const { revision, author } of versions) options.set(revision, `Revision ${revision}, by ${author}`);
+    if (previous !== undefined) options.set(previous, "The state before");
+    return (
+        <Field label={label}>
+            <select value={value} onChange={(event) => onChange(Number(event.currentTarget.value))}>
+                {[...options]
+                    .sort(([a], [b]) => b - a)
+                    .map(([revision, text]) => (
+                        <option key={revision} value={revision}>
+                            {text}
+                        </option>
+                    ))}
+            </select>
+        </Field>
+    );
+}

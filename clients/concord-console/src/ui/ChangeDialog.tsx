@@ -1,0 +1,126 @@
+import { useMutation } from "@tanstack/preact-query";
+import type { ComponentChildren } from "preact";
+import { useRef, useState } from "preact/hooks";
+import { Failure } from "../api/failure";
+import { queries } from "../api/live";
+import { announce } from "./announce";
+import { Dialog } from "./Dialog";
+import { Field } from "./Field";
+import { Notice } from "./Notice";
+
+/** The headers that every write of the console has. */
+export interface WriteHeaders {
+    "Idempotency-Key": string;
+    "Concord-Reason"?: string;
+}
+
+interface Props {
+    title: string;
+    /** The label of the button. */
+    action: string;
+    /** Sends the write, and returns the message of success. With undefined, the dialog stays open. */
+    run: (header: WriteHeaders) => Promise<string | undefined>;
+    /** Runs before a write, but not before it is resent. It throws to prevent the write. */
+    check?: () => Promise<unknown>;
+    onClose: () => void;
+    onDone?: () => void;
+    /** For writes that change no entries, and so have no reason. */
+    withoutReason?: boolean;
+    danger?: boolean;
+    wide?: boolean;
+    disabled?: boolean;
+    /** Shows what will change. */
+    children?: ComponentChildren;
+}
+
+function newRequestId(): string {
+    return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(16)).join("-");
+}
+
+/** Confirms a write, and takes its reason. After an unknown outcome it resends the same request, so the write happens once. */
+export function ChangeDialog({
+    title,
+    action,
+    run,
+    check,
+    onClose,
+    onDone,
+    withoutReason,
+    danger,
+    wide,
+    disabled,
+    children,
+}: Props) {
+    const [reason, setReason] = useState("");
+    const unanswered = useRef<() => Promise<string | undefined>>(undefined);
+    const write = useMutation({
+        mutationFn: async () => {
+            const header = {
+                "Idempotency-Key": newRequestId(),
+                "Concord-Reason": encodeURIComponent(reason.trim()) || undefined,
+            };
+            if (!unanswered.current) await check?.();
+            const send = unanswered.current ?? (() => run(header));
+            try {
+                const message = await send();
+                unanswered.current = undefined;
+                return message;
+            } catch (error) {
+                // "Unavailable" says nothing about an earlier attempt.
+                const effect = error instanceof Failure ? error.effect : "refused";
+                if (effect !== "unavailable") unanswered.current = effect === "indeterminate" ? send : undefined;
+                throw error;
+            }
+        },
+        onSuccess: async (message) => {
+            if (message === undefined) return;
+            await queries.invalidateQueries();
+            announce(message);
+            onClose();
+            onDone?.();
+        },
+    });
+    const resends = unanswered.current !== undefined;
+
+    function submit(event: Event) {
+        event.preventDefault();
+        event.stopPropagation();
+        if (!write.isPending) write.mutate();
+    }
+
+    return (
+        <Dialog title={title} wide={wide} onClose={onClose}>
+            <form class="stack" onSubmit={submit}>
+                {children}
+                {!withoutReason && (
+                    <Field label="Reason">
+                        <input
+                            autofocus
+                            placeholder="Optional; the history shows it"
+                            readOnly={resends}
+                            value={reason}
+                            onInput={(event) => setReason(event.currentTarget.value)}
+                        />
+                    </Field>
+                )}
+                {write.error && (
+                    <Notice kind="bad">
+                        {write.error.message} {resends && "The change may have happened. It is safe to try again."}
+                    </Notice>
+                )}
+                <div class="row end">
+                    <button type="button" onClick={onClose}>
+                        Cancel
+                    </button>
+                    <button
+                        class={danger ? "primary danger" : "primary"}
+                        disabled={disabled && !resends}
+                        aria-busy={write.isPending}
+                    >
+                        {write.isPending ? "Sending…" : resends ? "Try again" : action}
+                    </button>
+                </div>
+            </form>
+        </Dialog>
+    );
+}

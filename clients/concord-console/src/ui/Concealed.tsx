@@ -1,0 +1,37 @@
+import { Eye } from "lucide-preact";
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { Empty } from "./Notice";
+
+const SECRET =
+    /pass(word|wd|phrase)|\bpass\b|pwd|secret|token|credential|(api|access|private|signing|encryption|master)[-_.]?key|keystore|\.(pem|key|p12|jks|env)$/i;
+const SESSION = /(^|[/:_-])sessions?[/:]/i;
+
+/** Returns whether a key is inside a folder of sessions. Such a key can contain the id of the session. */
+export function isSession(key: string): boolean {
+    return SESSION.test(key);
+}
+
+/** Returns whether the value of a key should not appear on a screen unasked. */
+export function looksSecret(key: string): boolean {
+    return SECRET.test(key.replaceAll("_", "-")) || isSession(key);
+}
+
+interface Props {
+    when: boolean;
+    what: "value" | "sessions";
+    children: ComponentChildren;
+}
+
+/** Renders its children only after the user has asked for them, so their data is not even loaded before. */
+export function Concealed({ when, what, children }: Props) {
+    const [shown, setShown] = useState(false);
+    if (!when || shown) return <>{children}</>;
+    return (
+        <Empty title={what === "value" ? "This value may be a secret" : "Sessions are hidden"}>
+            <button type="button" onClick={() => setShown(true)}>
+                <Eye /> Show the {what}
+            </button>
+        </Empty>
+    );
+}

@@ -1,0 +1,77 @@
+import { Concealed, looksSecret } from "../ui/Concealed";
+import { size } from "../ui/format";
+import { type Content, isSameValue, languageOf, toBytes, type Value } from "./content";
+import { TextDiff } from "./Editor";
+import { HexDump } from "./HexDump";
+
+interface Props {
+    name: string;
+    /** Missing if the entry is created. */
+    before?: Content;
+    /** Missing if the entry is deleted. */
+    after?: Content;
+    /** The user has the value on the screen already. */
+    revealed?: boolean;
+}
+
+const tagsOf = (content: Content) => content.tags.join(", ") || "none";
+const sizeOf = (value: Value) => size(toBytes(value).length);
+
+/** Shows how two versions of an entry differ: content type, tags and value. */
+export function Comparison({ name, before, after, revealed }: Props) {
+    const newest = after ?? before;
+    if (!newest) return null;
+    const both = before && after;
+    return (
+        <div class="comparison">
+            {!both && (
+                <p class="muted">
+                    {after ? "New value" : "Deleted value"}: {sizeOf(newest.value)}, {newest.contentType}
+                    {newest.tags.length > 0 && `, tags: ${tagsOf(newest)}`}
+                </p>
+            )}
+            {both && <Changed what="Content type" before={before.contentType} after={after.contentType} />}
+            {both && <Changed what="Tags" before={tagsOf(before)} after={tagsOf(after)} />}
+            {both && isSameValue(before.value, after.value) ? (
+                <p class="muted">The value is the same.</p>
+            ) : (
+                <Concealed key={name} when={!revealed && looksSecret(name)} what="value">
+                    <Values name={name} before={both ? before.value : undefined} after={newest} />
+                </Concealed>
+            )}
+        </div>
+    );
+}
+
+function Changed({ what, before, after }: { what: string; before: string; after: string }) {
+    return before === after ? null : (
+        <p>
+            {what}: from <code>{before}</code> to <code>{after}</code>
+        </p>
+    );
+}
+
+function Values({ name, before, after: { value, contentType } }: { name: string; before?: Value; after: Content }) {
+    if (typeof value === "string" && typeof before !== "object") {
+        return (
+            <TextDiff
+                before={before}
+                after={value}
+                language={languageOf(name, contentType)}
+                label={`Changes of ${name}`}
+            />
+        );
+    }
+    return (
+        <>
+            {before !== undefined && (
+                <>
+                    <p class="muted">Before: {sizeOf(before)}</p>
+                    <HexDump bytes={toBytes(before)} />
+                    <p class="muted">After: {sizeOf(value)}</p>
+                </>
+            )}
+            <HexDump bytes={toBytes(value)} />
+        </>
+    );
+}
