@@ -1,0 +1,18 @@
+import { defineConfig } from "@playwright/test";
+import { launchOptions } from "./e2e/support/chromium";
+
+export default defineConfig({
+    testDir: "e2e",
+    outputDir: "target/e2e",
+    workers: 1,
+    reporter: "list",
+    timeout: 90_000,
+    expect: { timeout: 15_000 },
+    use: {
+        launchOptions: launchOptions(),
+        actionTimeout: 15_000,
+        locale: "en-US",
+        timezoneId: "UTC",
+        screenshot: "only-on-failure",
+    },
+});
