@@ -3,6 +3,8 @@ import { api, body, type Entry, type Schemas } from "./client";
 
 export const DEFAULT_NAMESPACE = "default";
 
+const KEY_BYTES_MAX = 1024;
+
 type Range = NonNullable<operations["getEntries"]["parameters"]["query"]>;
 
 /** Reads one page of a range. */
@@ -12,6 +14,9 @@ export async function list(query: Range, signal?: AbortSignal): Promise<Schemas[
 
 /** Reads one entry, or null. It is read as a range, because a container may rewrite the header with its content type. */
 export async function read(namespace: string, key: string, part: "head" | "whole"): Promise<Entry | null> {
-    const page = await list({ namespace, from: key, to: `${key}\0`, "keys-only": part === "head" });
+    // The end of a range has the limit of a key, and no key is longer than the longest.
+    const range =
+        new TextEncoder().encode(key).length < KEY_BYTES_MAX ? { from: key, to: `${key}\0` } : { prefix: key };
+    const page = await list({ namespace, ...range, "keys-only": part === "head" });
     return page.entries[0] ?? null;
 }

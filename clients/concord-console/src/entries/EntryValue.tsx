@@ -73,7 +73,7 @@ export function EntryValue({ namespace, name, head }: { namespace: string; name:
                     content={typed.content}
                     ttl={typed.ttl.trim() || undefined}
                     onClose={() => setSaving(false)}
-                    onDone={() => setDraft()}
+                    onDone={() => whole.refetch().then(() => setDraft())}
                 />
             )}
         </>

@@ -23,7 +23,8 @@ interface Props {
     /** Runs before a write, but not before it is resent. It throws to prevent the write. */
     check?: () => Promise<unknown>;
     onClose: () => void;
-    onDone?: () => void;
+    /** Runs after a write has succeeded. The dialog waits for it. */
+    onDone?: () => unknown;
     /** For writes that change no entries, and so have no reason. */
     withoutReason?: boolean;
     danger?: boolean;
@@ -53,31 +54,35 @@ export function ChangeDialog({
 }: Props) {
     const [reason, setReason] = useState("");
     const unanswered = useRef<() => Promise<string | undefined>>(undefined);
+
+    async function attempt() {
+        const header = {
+            "Idempotency-Key": newRequestId(),
+            "Concord-Reason": encodeURIComponent(reason.trim()) || undefined,
+        };
+        if (!unanswered.current) await check?.();
+        const send = unanswered.current ?? (() => run(header));
+        try {
+            const message = await send();
+            unanswered.current = undefined;
+            return message;
+        } catch (error) {
+            // "Unavailable" says nothing about an earlier attempt.
+            const effect = error instanceof Failure ? error.effect : "refused";
+            if (effect !== "unavailable") unanswered.current = effect === "indeterminate" ? send : undefined;
+            throw error;
+        }
+    }
+
     const write = useMutation({
-        mutationFn: async () => {
-            const header = {
-                "Idempotency-Key": newRequestId(),
-                "Concord-Reason": encodeURIComponent(reason.trim()) || undefined,
-            };
-            if (!unanswered.current) await check?.();
-            const send = unanswered.current ?? (() => run(header));
-            try {
-                const message = await send();
-                unanswered.current = undefined;
-                return message;
-            } catch (error) {
-                // "Unavailable" says nothing about an earlier attempt.
-                const effect = error instanceof Failure ? error.effect : "refused";
-                if (effect !== "unavailable") unanswered.current = effect === "indeterminate" ? send : undefined;
-                throw error;
-            }
-        },
+        // The attempt is an argument, because the options of a mutation can be one keystroke behind.
+        mutationFn: (current: typeof attempt) => current(),
         onSuccess: async (message) => {
             if (message === undefined) return;
             await queries.invalidateQueries();
+            await onDone?.();
             announce(message);
             onClose();
-            onDone?.();
         },
     });
     const resends = unanswered.current !== undefined;
@@ -85,7 +90,7 @@ export function ChangeDialog({
     function submit(event: Event) {
         event.preventDefault();
         event.stopPropagation();
-        if (!write.isPending) write.mutate();
+        if (!write.isPending) write.mutate(attempt);
     }
 
     return (

@@ -20,7 +20,7 @@ interface Props {
     /** A new time to live, such as `30s` or `never`. Without it, the entry keeps its time to live and its lease. */
     ttl?: string;
     onClose: () => void;
-    onDone?: () => void;
+    onDone?: () => unknown;
     /** Says more about the change. */
     children?: ComponentChildren;
 }
