@@ -13,6 +13,7 @@
   <modules>
     <module>engine/concord-core</module>
     <module>engine/concord-raft</module>
+    <module>clients/concord-console</module>
     <module>concord-server-war</module>
     <module>clients/concord-client</module>
     <module>concord-jcache-client</module>
@@ -148,6 +149,11 @@
       <dependency>
         <groupId>io.concord</groupId>
         <artifactId>concord-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -497,6 +503,10 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.10.0</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>

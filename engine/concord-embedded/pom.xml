@@ -178,6 +178,27 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The names of the console's files change with their content, so those of earlier builds would pile up. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>console</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${server.directory}/io/concord/console</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- From the directories, because the jars do not exist yet in './mvnw test'. -->
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
@@ -208,6 +229,9 @@
                   <includes>
                     <include>io/concord/**</include>
                   </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../clients/concord-console/target/classes</directory>
                 </resource>
               </resources>
             </configuration>

@@ -1,0 +1,60 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Runs the scripts of package.json for Maven, with the machine's Node.js. -->
+<project name="concord-console" xmlns:unless="ant:unless">
+  <condition property="npm" value="npm.cmd" else="npm">
+    <os family="windows"/>
+  </condition>
+
+  <!-- A failure repeats the output, because Maven's option -q hides everything else. -->
+  <macrodef name="npm">
+    <attribute name="arguments"/>
+    <sequential>
+      <local name="output"/>
+      <local name="result"/>
+      <exec executable="${npm}" outputproperty="output" resultproperty="result">
+        <arg line="@{arguments}"/>
+      </exec>
+      <fail message="'npm @{arguments}' failed:${line.separator}${output}">
+        <condition>
+          <isfailure code="${result}"/>
+        </condition>
+      </fail>
+      <echo level="info" message="${output}"/>
+    </sequential>
+  </macrodef>
+
+  <target name="require-node">
+    <exec executable="node" failifexecutionfails="false" outputproperty="node.version">
+      <arg value="--version"/>
+    </exec>
+    <property name="node.version" value="none"/>
+    <fail message="The console needs Node.js 20.19 or newer, with npm; the PATH has ${node.version}. Install it and build again.">
+      <condition>
+        <not>
+          <matches string="${node.version}" pattern="^v(20\.(19|[2-9]\d)|2[1-9]|[3-9]\d)\."/>
+        </not>
+      </condition>
+    </fail>
+  </target>
+
+  <target name="build" depends="require-node">
+    <!-- npm writes this file at the end of an installation. -->
+    <uptodate property="installed" srcfile="package-lock.json" targetfile="node_modules/.package-lock.json"/>
+    <npm arguments="ci --ignore-scripts --include=dev --no-audit --no-fund" unless:set="installed"/>
+    <npm arguments="run build"/>
+  </target>
+
+  <!-- Runs with the default part of the tests, and not if the command line skips tests or selects some. -->
+  <target name="test">
+    <condition property="skipped">
+      <or>
+        <istrue value="${skipTests}"/>
+        <istrue value="${maven.test.skip}"/>
+        <isset property="test"/>
+        <contains string="${tests.included}" substring="long"/>
+      </or>
+    </condition>
+    <npm arguments="run check" unless:set="skipped"/>
+    <npm arguments="test" unless:set="skipped"/>
+  </target>
+</project>
