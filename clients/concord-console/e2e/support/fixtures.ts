@@ -1,6 +1,6 @@
 import { test as base, expect, type Page } from "@playwright/test";
 import axe from "axe-core";
-import { withEmbedded } from "./dev";
+import { DevCluster, START_TIMEOUT_MILLIS } from "./dev";
 import { Guard } from "./guard";
 import { Store } from "./store";
 
@@ -14,8 +14,6 @@ interface Fixtures {
     logIn: (page: Page, route?: string, token?: string) => Promise<void>;
 }
 
-const START_TIMEOUT_MILLIS = 300_000;
-
 export const test = base.extend<Fixtures, { server: Store }>({
     server: [
         // eslint-disable-next-line no-empty-pattern -- Playwright reads the dependencies from this pattern.
@@ -24,7 +22,7 @@ export const test = base.extend<Fixtures, { server: Store }>({
             const endpoint = CONCORD_ENDPOINTS?.split(",")[0];
             return endpoint && CONCORD_TOKEN
                 ? provide(new Store(endpoint, CONCORD_TOKEN, CONCORD_AUDIT_FILE))
-                : withEmbedded(provide);
+                : DevCluster.run(provide);
         },
         { scope: "worker", timeout: START_TIMEOUT_MILLIS },
     ],
@@ -46,13 +44,17 @@ export const test = base.extend<Fixtures, { server: Store }>({
         provide(async (page, route = "", token = store.token) => {
             await page.goto(store.address(route));
             await enterToken(page, token);
-            await expect(page.getByRole("button", { name: "Log out" })).toBeVisible();
+            await expectLoggedIn(page);
         }),
 });
 
 export async function enterToken(page: Page, token: string) {
     await page.getByRole("textbox", { name: "Token" }).fill(token);
     await page.getByRole("button", { name: "Log in", exact: true }).click();
+}
+
+export async function expectLoggedIn(page: Page) {
+    await expect(page.getByRole("button", { name: "Log out" })).toBeVisible();
 }
 
 /** Expects that axe finds nothing serious or critical. The debugger runs it, so the page keeps its CSP. */
