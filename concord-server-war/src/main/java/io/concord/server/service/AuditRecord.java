@@ -1,6 +1,7 @@
 package io.concord.server.service;
 
 import io.concord.core.access.Verb;
+import io.concord.core.model.Author;
 import io.concord.core.model.RequestId;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
@@ -19,6 +20,12 @@ public interface AuditRecord {
      * @throws RequestFailure if the caller has the permission, but the request must be recorded and cannot be
      */
     default void decided(Verb verb, boolean granted) {}
+
+    /**
+     * Records that the request takes a lock away from its holder. Such a request is recorded with all settings. Called before the
+     * write is submitted. Does not block.
+     */
+    default void takesLock(Author holder, long token) {}
 
     /** Records that a write is on its way to the log. */
     default void submitted(RequestId requestId, Operation operation) {}

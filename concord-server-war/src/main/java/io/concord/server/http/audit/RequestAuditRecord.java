@@ -1,6 +1,7 @@
 package io.concord.server.http.audit;
 
 import io.concord.core.access.Verb;
+import io.concord.core.model.Author;
 import io.concord.core.model.RequestId;
 import io.concord.core.model.Token;
 import io.concord.core.operation.Operation;
@@ -41,6 +42,9 @@ public final class RequestAuditRecord implements AuditRecord {
     private final List<Write> writes = new ArrayList<>();
     private @Nullable Caller caller;
     private @Nullable String call;
+    private @Nullable TakenLock takenLock;
+
+    private record TakenLock(Author holder, long token) {}
 
     /** A write, and its outcome as soon as that is known. */
     private static final class Write {
@@ -99,8 +103,13 @@ public final class RequestAuditRecord implements AuditRecord {
     }
 
     @Override
+    public synchronized void takesLock(Author holder, long token) {
+        takenLock = new TakenLock(holder, token);
+    }
+
+    @Override
     public synchronized void submitted(RequestId requestId, Operation operation) {
-        if (audit.records(AuditKind.WRITES) || needed.contains(Verb.ADMIN)) {
+        if (audit.records(AuditKind.WRITES) || needed.contains(Verb.ADMIN) || takenLock != null) {
             writes.add(new Write(requestId, operation));
         }
     }
@@ -121,7 +130,7 @@ public final class RequestAuditRecord implements AuditRecord {
      */
     public synchronized void finished(int status, @Nullable String code, long revision) {
         var kind = kind();
-        var recorded = kind != null && audit.records(kind);
+        var recorded = takenLock != null || (kind != null && audit.records(kind));
         // A request that wrote something is not counted with the refusals, of which some are held back: a caller could
         // hide a write by adding a refused operation.
         var carriedOut = !writes.isEmpty() && status != ErrorCode.TOO_MANY_REQUESTS.status();
@@ -162,6 +171,11 @@ public final class RequestAuditRecord implements AuditRecord {
         event.with("revision", revision);
         if (!denied.isEmpty()) {
             event.with("denied", denied.toString().toLowerCase(Locale.ROOT));
+        }
+        if (takenLock != null) {
+            event.with("lock.token", takenLock.token())
+                    .with("lock.issuer", takenLock.holder().issuer())
+                    .with("lock.subject", takenLock.holder().subject());
         }
         return writes.isEmpty()
                 ? event

@@ -107,17 +107,31 @@ public final class LockService {
         });
     }
 
-    /** Removes the caller's entry from the queue. Does nothing if it is gone already. */
+    /** Removes the entry with this token from the queue, also that of another caller. Does nothing if it is gone already. */
     public CompletionStage<Reply> release(WriteContext context, LockName name, long token) {
         var fence = new Fence(name.prefix(), token);
         return read(context, fence)
                 .thenCompose(view -> fence.find(view)
-                        .map(at -> store.write(
-                                context, new DataOperation.Delete(at, Precondition.revisionIn(token), false)))
+                        .map(at -> remove(context, view, at, token))
                         .orElseGet(() -> CompletableFuture.completedFuture(nothingDeleted(view.revision())))
                         .thenApply(reply -> reply.outcome() instanceof Refusal.PreconditionFailed failed
                                 ? new Reply(nothingDeleted(failed.revision()).outcome(), reply.replayed())
                                 : reply));
+    }
+
+    /**
+     * Deletes the entry of a lock, and has an operator's release audited. An operator can have the identity of the holder, and then
+     * differs from it by giving a reason.
+     */
+    private CompletionStage<Reply> remove(WriteContext context, KeyspaceView view, EntryName at, long token) {
+        var caller = context.caller();
+        view.get(at)
+                .filter(entry -> entry.revision() == token)
+                .map(Entry::author)
+                .filter(holder ->
+                        !holder.equals(caller.author()) || !caller.reason().isEmpty())
+                .ifPresent(holder -> caller.auditRecord().takesLock(holder, token));
+        return store.write(context, new DataOperation.Delete(at, Precondition.revisionIn(token), false));
     }
 
     private static Reply nothingDeleted(long revision) {

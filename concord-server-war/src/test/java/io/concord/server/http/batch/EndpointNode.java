@@ -76,7 +76,7 @@ public record EndpointNode(NodeConfig config, MemoryLog log, StoreService store,
         return new ConnectionCalls(calls(rates), callers(), admission(rates), store, batches(), locks(), config);
     }
 
-    private LockService locks() {
+    public LockService locks() {
         var turns = new Turns(log::localView, Runnable::run);
         log.onApplied(turns::signal);
         var watches = new WatchSettings(10, 0, Duration.ofSeconds(5));
