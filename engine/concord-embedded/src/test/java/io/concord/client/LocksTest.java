@@ -243,8 +243,30 @@ class LocksTest {
         await().atMost(TIMEOUT).until(() -> leases().size() == 1);
     }
 
+    @Test
+    void leases_and_their_entries_can_be_read_in_parts() {
+        IntStream.range(0, 3).forEach(lease -> send("POST", "/v1/leases?ttl=30m"));
+        var all = leases();
+        send("PUT", "/v1/kv/workers/a?lease=" + all.get(0));
+        send("PUT", "/v1/kv/workers/b?lease=" + all.get(0));
+
+        var first = send("GET", "/v1/leases?limit=" + (all.size() - 1));
+        var last = send("GET", "/v1/leases?limit=1&cursor=" + all.get(all.size() - 2));
+
+        assertThat(idsIn(first)).isEqualTo(all.subList(0, all.size() - 1));
+        assertThat(first).contains("\"cursor\":\"" + all.get(all.size() - 2) + "\"");
+        assertThat(idsIn(last)).containsExactly(all.get(all.size() - 1));
+        assertThat(last).doesNotContain("cursor");
+        assertThat(send("GET", "/v1/leases/" + all.get(0) + "?limit=1")).containsOnlyOnce("workers/");
+        assertThat(send("GET", "/v1/leases/" + all.get(0))).contains("workers/a", "workers/b");
+    }
+
     private List<Long> leases() {
-        return Json.parse(send("GET", "/v1/leases")).get("leases").elements().stream()
+        return idsIn(send("GET", "/v1/leases"));
+    }
+
+    private static List<Long> idsIn(String leases) {
+        return Json.parse(leases).get("leases").elements().stream()
                 .map(lease -> lease.get("id").number())
                 .toList();
     }

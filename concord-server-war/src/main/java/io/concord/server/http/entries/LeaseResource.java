@@ -13,6 +13,7 @@ import io.concord.core.protocol.Routes;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Lease;
 import io.concord.server.config.NodeConfig;
+import io.concord.server.http.requests.Query;
 import io.concord.server.service.Caller;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
@@ -28,11 +29,11 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Grants, keeps alive and revokes leases. When a lease ends, the entries written with it are removed. Callers see only their own
@@ -42,7 +43,11 @@ import java.util.concurrent.CompletionStage;
 @Dependent
 public class LeaseResource extends StoreResource {
     private static final String ABOUT = "the lease";
-    private static final Set<String> READ = Set.of(QueryParameters.TIMEOUT, QueryParameters.CONSISTENCY);
+    private static final int PAGE_MAX = 10_000;
+    private static final Set<String> READ =
+            Set.of(QueryParameters.TIMEOUT, QueryParameters.CONSISTENCY, QueryParameters.LIMIT);
+    private static final Set<String> LIST =
+            Set.of(QueryParameters.TIMEOUT, QueryParameters.CONSISTENCY, QueryParameters.LIMIT, QueryParameters.CURSOR);
 
     @Inject
     public LeaseResource(StoreService store, NodeConfig config) {
@@ -64,29 +69,40 @@ public class LeaseResource extends StoreResource {
                 (DataOutcome.LeaseAlive alive) -> alive(alive).status(Response.Status.CREATED));
     }
 
+    /** Lists all leases, or one page if the query has a limit. */
     @GET
     public CompletionStage<Response> list() {
         var caller = caller();
+        var query = query(LIST);
+        int limit = limitOf(query);
+        long after = query.number(QueryParameters.CURSOR, 0);
         return requests.view(
                         request,
-                        query(READ),
+                        query,
                         Permission.everything(Verb.READ),
-                        view -> !usable(caller, view).isEmpty())
-                .thenApply(view -> {
-                    var array = JSON.createArrayBuilder();
-                    usable(caller, view).forEach(lease -> array.add(described(lease)));
-                    return EntryResponses.listed(view, "leases", array);
-                });
+                        view -> usable(caller, view.leases()).findAny().isPresent())
+                .thenApply(view -> page(view, usable(caller, view.leasesAfter(after)), limit));
     }
 
-    private static List<Lease> usable(Caller caller, KeyspaceView view) {
-        var leases = new ArrayList<Lease>();
-        for (var lease : view.leases()) {
-            if (caller.mayUse(lease)) {
-                leases.add(lease);
-            }
+    private static int limitOf(Query query) {
+        return query.single(QueryParameters.LIMIT).isPresent()
+                ? query.count(QueryParameters.LIMIT, PAGE_MAX, PAGE_MAX)
+                : Integer.MAX_VALUE;
+    }
+
+    private Response page(KeyspaceView view, Stream<Lease> leases, int limit) {
+        var found = leases.limit(limit + 1L).toList();
+        var array = JSON.createArrayBuilder();
+        found.stream().limit(limit).forEach(lease -> array.add(described(lease)));
+        var body = JSON.createObjectBuilder().add("revision", view.revision()).add("leases", array);
+        if (found.size() > limit) {
+            body.add("cursor", Long.toString(found.get(limit - 1).id()));
         }
-        return leases;
+        return EntryResponses.json(body, view.revision()).build();
+    }
+
+    private static Stream<Lease> usable(Caller caller, Iterable<Lease> leases) {
+        return StreamSupport.stream(leases.spliterator(), false).filter(caller::mayUse);
     }
 
     private static Optional<Lease> usable(Caller caller, KeyspaceView view, long id) {
@@ -98,27 +114,31 @@ public class LeaseResource extends StoreResource {
     public CompletionStage<Response> get(@PathParam("id") String id) {
         long leaseId = ExpiryParameters.leaseId(id);
         var caller = caller();
+        var query = query(READ);
+        int limit = limitOf(query);
         return requests.view(
                         request,
-                        query(READ),
+                        query,
                         Permission.anything(Verb.READ),
                         view -> usable(caller, view, leaseId).isPresent())
                 .thenApply(view -> usable(caller, view, leaseId)
-                        .map(lease -> withEntries(caller, view, lease))
+                        .map(lease -> withEntries(caller, view, lease, limit))
                         .orElseGet(() ->
                                 EntryResponses.refused(view, new Refusal.LeaseMissing(view.revision(), leaseId))));
     }
 
-    /** Returns the lease with the names of its entries. Fails if the caller may not read all of them. */
-    private Response withEntries(Caller caller, KeyspaceView view, Lease lease) {
+    /** Returns the lease with the names of its first entries. Fails if the caller may not read all its entries. */
+    private Response withEntries(Caller caller, KeyspaceView view, Lease lease, int limit) {
         var names = view.entriesOf(lease);
         var permissions =
                 names.stream().map(name -> Permission.of(Verb.READ, name)).toList();
         store.access().require(caller, view.rules(), permissions);
         var entries = JSON.createArrayBuilder();
-        names.forEach(name -> entries.add(JSON.createObjectBuilder()
-                .add("namespace", name.namespace().name())
-                .add("key", name.key().text())));
+        names.stream()
+                .limit(limit)
+                .forEach(name -> entries.add(JSON.createObjectBuilder()
+                        .add("namespace", name.namespace().name())
+                        .add("key", name.key().text())));
         return EntryResponses.json(described(lease).add("entries", entries), view.revision())
                 .build();
     }

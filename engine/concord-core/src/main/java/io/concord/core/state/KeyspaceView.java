@@ -133,6 +133,11 @@ public final class KeyspaceView {
         return leases;
     }
 
+    /** Returns the leases with a greater id, in ascending order. */
+    public Iterable<Lease> leasesAfter(long lastId) {
+        return () -> new Values<>(leases.byId().dropWhile(id -> id <= lastId).iterator());
+    }
+
     public Optional<Lease> lease(long id) {
         return Optional.ofNullable(leases.get(id));
     }
