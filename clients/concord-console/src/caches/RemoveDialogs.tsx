@@ -1,0 +1,63 @@
+import { useState } from "preact/hooks";
+import { api, body, type Schemas } from "../api/client";
+import { ChangeDialog, type WriteHeaders } from "../ui/ChangeDialog";
+import { TextField } from "../ui/Field";
+import { entries, size, visible } from "../ui/format";
+import { Notice } from "../ui/Notice";
+import { readableKey } from "./keys";
+import { ALL_KEYS } from "./namespaces";
+
+/** Deletes all keys as a range: a path cannot carry every name, and the namespace must stay for the clients that use it. */
+export function ClearDialog({ cache, onClose }: { cache: Schemas["Namespace"]; onClose: () => void }) {
+    const { namespace } = cache;
+    const [typed, setTyped] = useState("");
+    async function run(header: WriteHeaders) {
+        const answer = await body(api.DELETE("/v1/kv", { params: { query: { namespace, ...ALL_KEYS }, header } }));
+        return `Removed ${entries((answer as Schemas["RangeDeleted"]).deleted)} from ${namespace}.`;
+    }
+    return (
+        <ChangeDialog
+            title="Clear the cache"
+            action="Clear"
+            danger
+            disabled={typed !== namespace}
+            run={run}
+            onClose={onClose}
+        >
+            <p>
+                This removes <strong>{entries(cache.entries)}</strong> ({size(cache.bytes)}) from{" "}
+                <code>{visible(namespace)}</code> for all applications. The cache and its limits stay.
+            </p>
+            <Notice kind="warn">
+                JCache listeners get a removal for each entry, unlike after <code>clear()</code>. No{" "}
+                <code>CacheWriter</code> is called.
+            </Notice>
+            <TextField
+                label="Type the name to confirm"
+                autofocus
+                placeholder={namespace}
+                value={typed}
+                onInput={setTyped}
+            />
+        </ChangeDialog>
+    );
+}
+
+export function EvictDialog({ namespace, name, onClose }: { namespace: string; name: string; onClose: () => void }) {
+    const { text, type } = readableKey(name);
+    async function run(header: WriteHeaders) {
+        const { response } = await api.DELETE("/v1/kv", { params: { query: { namespace, key: name }, header } });
+        return response.headers.get("Concord-Deleted") === "0" ? "The entry was gone already." : "Evicted the entry.";
+    }
+    return (
+        <ChangeDialog title="Evict the key" action="Evict" danger run={run} onClose={onClose}>
+            <p>
+                This removes <code>{visible(text)}</code> {type && `(${type}) `}from <code>{visible(namespace)}</code>{" "}
+                for all applications.
+            </p>
+            <p class="muted">
+                JCache listeners get a removal. No <code>CacheWriter</code> is called.
+            </p>
+        </ChangeDialog>
+    );
+}
