@@ -48,7 +48,7 @@ export function EntryPanel({ namespace, name }: { namespace: string; name: strin
                 {(current) => (
                     <>
                         {current && <Facts entry={current} />}
-                        <Concealed when={looksSecret(name)} what="value">
+                        <Concealed when={looksSecret(`${namespace}/${name}`)} what="value">
                             <EntryValue namespace={namespace} name={name} head={current} />
                         </Concealed>
                     </>

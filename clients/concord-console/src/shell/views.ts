@@ -1,5 +1,10 @@
-import { FolderTree, History, type LucideIcon } from "lucide-preact";
+import { Database, FolderTree, History, Lock, type LucideIcon, ShieldCheck } from "lucide-preact";
 import type { ComponentType } from "preact";
+import { AccessView } from "../access/AccessView";
+import { CachesView } from "../caches/CachesView";
+import { readableCaches } from "../caches/namespaces";
+import { CoordinationView } from "../coordination/CoordinationView";
+import { tabsFor } from "../coordination/kinds";
 import { EntriesView } from "../entries/EntriesView";
 import { HistoryView } from "../history/HistoryView";
 import type { Permissions } from "../session/permissions";
@@ -19,4 +24,19 @@ const readsAnything = (user: Permissions) => user.namespaces().length > 0;
 export const views: View[] = [
     { id: "entries", title: "Entries", Icon: FolderTree, Page: EntriesView, isOffered: readsAnything },
     { id: "history", title: "History", Icon: History, Page: HistoryView, isOffered: readsAnything },
+    {
+        id: "coordination",
+        title: "Coordination",
+        Icon: Lock,
+        Page: CoordinationView,
+        isOffered: (user) => tabsFor(user).length > 0,
+    },
+    {
+        id: "caches",
+        title: "Caches",
+        Icon: Database,
+        Page: CachesView,
+        isOffered: (user) => readableCaches(user).length > 0,
+    },
+    { id: "access", title: "Access", Icon: ShieldCheck, Page: AccessView, isOffered: () => true },
 ];

@@ -17,9 +17,15 @@ export function looksSecret(key: string): boolean {
     return SECRET.test(key.replaceAll("_", "-")) || isSession(key);
 }
 
+const titles = {
+    value: "This value may be a secret",
+    keys: "These keys may be secrets",
+    sessions: "Sessions are hidden",
+};
+
 interface Props {
     when: boolean;
-    what: "value" | "sessions";
+    what: keyof typeof titles;
     children: ComponentChildren;
 }
 
@@ -28,7 +34,7 @@ export function Concealed({ when, what, children }: Props) {
     const [shown, setShown] = useState(false);
     if (!when || shown) return <>{children}</>;
     return (
-        <Empty title={what === "value" ? "This value may be a secret" : "Sessions are hidden"}>
+        <Empty title={titles[what]}>
             <button type="button" onClick={() => setShown(true)}>
                 <Eye /> Show the {what}
             </button>

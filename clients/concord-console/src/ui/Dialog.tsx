@@ -27,7 +27,8 @@ export function Dialog({ title, wide, onClose, children }: Props) {
             ref={dialog}
             class={wide ? "wide" : undefined}
             aria-labelledby={id}
-            onClose={() => (onClose ? onClose() : dialog.current?.showModal())}
+            // The event also comes for a dialog that is no longer rendered, which the user has not closed.
+            onClose={() => dialog.current?.isConnected && (onClose ? onClose() : dialog.current.showModal())}
         >
             <div class="stack">
                 <h2 id={id}>{title}</h2>

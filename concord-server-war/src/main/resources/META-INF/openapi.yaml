@@ -1024,6 +1024,16 @@ paths:
       parameters:
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/timeout'
+        - name: limit
+          in: query
+          description: 'Maximum number of leases on a page. Default: all leases.'
+          schema: { type: integer, minimum: 1, maximum: 10000 }
+          example: 10
+        - name: cursor
+          in: query
+          description: The `cursor` of the previous page. Each page shows the leases at the time of its request.
+          schema: { type: string, pattern: '^[0-9]{1,18}$' }
+          example: '7'
       responses:
         '200': { $ref: '#/components/responses/Leases' }
         '400': { $ref: '#/components/responses/BadRequest' }
@@ -1088,6 +1098,11 @@ paths:
       parameters:
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/timeout'
+        - name: limit
+          in: query
+          description: 'Maximum number of `entries`. Default: all entries.'
+          schema: { type: integer, minimum: 1, maximum: 10000 }
+          example: 10
       responses:
         '200': { $ref: '#/components/responses/Lease' }
         '400': { $ref: '#/components/responses/BadRequest' }
@@ -1183,6 +1198,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '204': { $ref: '#/components/responses/Deleted' }
         '400': { $ref: '#/components/responses/BadKeyRequest' }
@@ -1255,6 +1271,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '204': { $ref: '#/components/responses/Deleted' }
         '400': { $ref: '#/components/responses/BadKeyRequest' }
@@ -1329,6 +1346,7 @@ paths:
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
+        - $ref: '#/components/parameters/reason'
       responses:
         '204': { $ref: '#/components/responses/Deleted' }
         '400': { $ref: '#/components/responses/BadKeyRequest' }
@@ -5757,6 +5775,9 @@ components:
       properties:
         revision: { $ref: '#/components/schemas/Count' }
         leases: { type: array, items: { $ref: '#/components/schemas/Lease' } }
+        cursor:
+          type: string
+          description: With `limit`, send it as `cursor` to get the next page. The last page has none.
     Name:
       type: string
       description: >-
