@@ -3,6 +3,7 @@ package io.concord.cli.doctor;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.RemoteCommand;
+import io.concord.core.doctor.Verdict;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,11 +26,11 @@ import picocli.CommandLine.Command;
 public final class DoctorCommand extends RemoteCommand {
     @Override
     public Integer call() {
-        var examination = new Examiner(access().cluster(), Clock.systemUTC()).examine();
-        if (examination.members().isEmpty()) {
-            throw noneExamined(examination.silent());
+        var answers = new Examiner(access().cluster(), Clock.systemUTC()).examine();
+        if (answers.members().isEmpty()) {
+            throw noneExamined(answers.silent());
         }
-        var report = new Report(examination.findings());
+        var report = new Report(answers.findings());
         if (isJson()) {
             print(report.json());
         } else {
@@ -39,8 +40,8 @@ public final class DoctorCommand extends RemoteCommand {
     }
 
     /** Returns the failure for a cluster without any answer. Its exit code is that of the endpoints if all have the same one. */
-    private static CommandFailure noneExamined(List<Examination.Silent> silent) {
-        var codes = silent.stream().map(Examination.Silent::exitCode).distinct().toList();
+    private static CommandFailure noneExamined(List<Answers.Silent> silent) {
+        var codes = silent.stream().map(Answers.Silent::exitCode).distinct().toList();
         return new CommandFailure(
                 codes.size() == 1 ? codes.get(0) : ExitCodes.UNAVAILABLE,
                 "no member could be examined: "

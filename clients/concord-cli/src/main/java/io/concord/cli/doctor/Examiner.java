@@ -3,6 +3,7 @@ package io.concord.cli.doctor;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.members.StatusView;
 import io.concord.cli.remote.RemoteCluster;
+import io.concord.core.doctor.MemberFacts;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import java.net.URI;
@@ -19,7 +20,7 @@ record Examiner(RemoteCluster cluster, Clock clock) {
 
     private record Answer(URI endpoint, CompletableFuture<MemberFacts> facts) {}
 
-    Examination examine() {
+    Answers examine() {
         var endpoints = cluster.access().endpoints();
         var threads = Executors.newFixedThreadPool(
                 Math.min(endpoints.size(), THREADS_MAX), task -> new Thread(task, "concord-doctor"));
@@ -29,7 +30,7 @@ record Examiner(RemoteCluster cluster, Clock clock) {
                     .map(endpoint -> new Answer(endpoint, CompletableFuture.supplyAsync(() -> ask(endpoint), threads)))
                     .toList();
             var members = new TreeMap<String, MemberFacts>();
-            var silent = new ArrayList<Examination.Silent>();
+            var silent = new ArrayList<Answers.Silent>();
             for (var answer : answers) {
                 answer.facts()
                         .handle((facts, failure) -> failure == null
@@ -37,7 +38,7 @@ record Examiner(RemoteCluster cluster, Clock clock) {
                                 : silent.add(silent(answer.endpoint(), failure)))
                         .join();
             }
-            return new Examination(new ArrayList<>(members.values()), silent);
+            return new Answers(new ArrayList<>(members.values()), silent);
         } finally {
             threads.shutdownNow();
         }
@@ -50,12 +51,12 @@ record Examiner(RemoteCluster cluster, Clock clock) {
         var begin = System.nanoTime();
         var answer = cluster.sendOnce(endpoint, Request.get(Routes.CLUSTER_DIAGNOSIS));
         var elapsedMillis = (System.nanoTime() - begin) / NANOS_OF_MILLI;
-        return MemberFacts.of(endpoint, status, answer.json(), asked, elapsedMillis);
+        return FactsJson.read(endpoint, status, answer.json(), asked, elapsedMillis);
     }
 
-    private static Examination.Silent silent(URI endpoint, Throwable failure) {
+    private static Answers.Silent silent(URI endpoint, Throwable failure) {
         if (failure.getCause() instanceof CommandFailure known) {
-            return new Examination.Silent(endpoint, known.exitCode(), String.valueOf(known.getMessage()));
+            return new Answers.Silent(endpoint, known.exitCode(), String.valueOf(known.getMessage()));
         }
         throw new IllegalStateException(endpoint + " could not be asked", failure);
     }

@@ -2,6 +2,9 @@ package io.concord.cli.doctor;
 
 import io.concord.cli.console.Table;
 import io.concord.cli.console.Terminal;
+import io.concord.core.doctor.Check;
+import io.concord.core.doctor.Finding;
+import io.concord.core.doctor.Verdict;
 import io.concord.core.model.Escaped;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;

@@ -1,4 +1,4 @@
-/** {@code concord doctor}: asks every member for its state, judges the answers, and says what to do about problems. */
+/** {@code concord doctor}: asks every endpoint for its state, and prints what the checks of the core find. */
 @NullMarked
 package io.concord.cli.doctor;
 

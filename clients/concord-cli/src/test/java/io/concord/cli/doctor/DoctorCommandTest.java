@@ -6,6 +6,7 @@ import io.concord.cli.Concord;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.Terminal;
 import io.concord.cli.remote.FakeEndpoints;
+import io.concord.core.doctor.Check;
 import io.concord.core.protocol.Routes;
 import jakarta.json.JsonObject;
 import java.io.IOException;

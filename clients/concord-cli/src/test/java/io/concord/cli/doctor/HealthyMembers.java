@@ -1,6 +1,7 @@
 package io.concord.cli.doctor;
 
 import io.concord.cli.members.StatusView;
+import io.concord.core.doctor.MemberFacts;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.StringReader;
@@ -51,7 +52,7 @@ final class HealthyMembers {
     static MemberFacts member(
             String id, UnaryOperator<String> status, UnaryOperator<String> diagnosis, double elapsedMillis) {
         var endpoint = URI.create("https://" + id + ":9443");
-        return MemberFacts.of(
+        return FactsJson.read(
                 endpoint,
                 new StatusView(endpoint, json(status.apply(status(id)))),
                 json(diagnosis.apply(diagnosis(id))),
@@ -59,16 +60,16 @@ final class HealthyMembers {
                 elapsedMillis);
     }
 
-    /** Returns an examination of two healthy members and the given one. */
-    static Examination with(MemberFacts third) {
-        return new Examination(List.of(member("n1"), member("n2"), third), List.of());
+    /** Returns the answers of two healthy members and the given one. */
+    static Answers with(MemberFacts third) {
+        return new Answers(List.of(member("n1"), member("n2"), third), List.of());
     }
 
-    /** Returns an examination of three members with the same changes. */
-    static Examination all(UnaryOperator<String> status, UnaryOperator<String> diagnosis) {
+    /** Returns the answers of three members with the same changes. */
+    static Answers all(UnaryOperator<String> status, UnaryOperator<String> diagnosis) {
         var members = new ArrayList<MemberFacts>();
         IDS.forEach(id -> members.add(member(id, status, diagnosis, 0)));
-        return new Examination(members, List.of());
+        return new Answers(members, List.of());
     }
 
     /** Returns a replacement that fails if the text does not contain {@code from}. */

@@ -2,6 +2,8 @@ package io.concord.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.core.doctor.Check;
+import io.concord.core.doctor.Thresholds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

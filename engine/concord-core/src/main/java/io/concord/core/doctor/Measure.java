@@ -1,4 +1,4 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
 import java.time.Duration;
 import java.util.Locale;
@@ -11,12 +11,12 @@ import java.util.OptionalDouble;
  * @param unit of the value; empty if there is no number
  * @param text for people, including the unit
  */
-record Measure(OptionalDouble value, String unit, String text) {
+public record Measure(OptionalDouble value, String unit, String text) {
     private static final double GIB = 1024.0 * 1024 * 1024;
     private static final double MIB = 1024.0 * 1024;
     private static final double HOURS_OF_DAY = 24;
 
-    static Measure words(String text) {
+    public static Measure words(String text) {
         return new Measure(OptionalDouble.empty(), "", text);
     }
 

@@ -1,58 +1,58 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
 import java.time.Duration;
 
 /**
  * Limits beyond which a check reports a warning or a problem. Limits that Prometheus alerts also use have the same value there.
  */
-final class Thresholds {
+public final class Thresholds {
     /** Longer than any network round trip, so the member is slow or the connection is broken. */
-    static final double ANSWER_MILLIS_WARNING = 1_000;
+    public static final double ANSWER_MILLIS_WARNING = 1_000;
 
     /**
      * A healthy member can be this far behind at some thousand writes a second. {@code concord member add} allows the same lag.
      */
-    static final long LAG_ENTRIES_WARNING = 1_000;
+    public static final long LAG_ENTRIES_WARNING = 1_000;
 
     /**
      * A member that is further behind is not ready ({@code concord.health.ready-lag-entries-max}). Also in alert ConcordLagging.
      */
-    static final long LAG_ENTRIES_PROBLEM = 10_000;
+    public static final long LAG_ENTRIES_PROBLEM = 10_000;
 
     /** Share of the election timeout. Below it, several messages in a row can be lost without an election. */
-    static final double ROUND_TRIP_SHARE_WARNING = 0.1;
+    public static final double ROUND_TRIP_SHARE_WARNING = 0.1;
 
     /** Share of the election timeout. Above it, one lost or late message can cause an election. */
-    static final double ROUND_TRIP_SHARE_PROBLEM = 0.5;
+    public static final double ROUND_TRIP_SHARE_PROBLEM = 0.5;
 
     /** NTP keeps clocks in one network within some milliseconds. Half a second means that it does not run. */
-    static final double CLOCK_MILLIS_WARNING = 500;
+    public static final double CLOCK_MILLIS_WARNING = 500;
 
     /** Also in alert ConcordDiskSlow. Every write waits for a sync. */
-    static final double FSYNC_P99_MILLIS_WARNING = 100;
+    public static final double FSYNC_P99_MILLIS_WARNING = 100;
 
     /** Also in alert ConcordDiskFilling. */
-    static final double DISK_FREE_PERCENT_WARNING = 15;
+    public static final double DISK_FREE_PERCENT_WARNING = 15;
 
     /**
      * Also in alert ConcordDiskNearlyFull. The log and another snapshot may not fit into less, and a full disk stops the member.
      */
-    static final double DISK_FREE_PERCENT_PROBLEM = 5;
+    public static final double DISK_FREE_PERCENT_PROBLEM = 5;
 
     /** Also in alert ConcordLogGrows. A snapshot should have replaced the log long before. */
-    static final long LOG_BYTES_WARNING = 1L << 30;
+    public static final long LOG_BYTES_WARNING = 1L << 30;
 
     /** Also in alert ConcordStoreNearLimit. */
-    static final double MEMORY_PERCENT_WARNING = 80;
+    public static final double MEMORY_PERCENT_WARNING = 80;
 
     /** A busy hour can fill the rest. At 100 %, writes that need more memory are refused. */
-    static final double MEMORY_PERCENT_PROBLEM = 95;
+    public static final double MEMORY_PERCENT_PROBLEM = 95;
 
     /** Also in alert ConcordCertificateEnds. */
-    static final Duration CERTIFICATE_LEFT_WARNING = Duration.ofDays(14);
+    public static final Duration CERTIFICATE_LEFT_WARNING = Duration.ofDays(14);
 
     /** Also in alert ConcordCertificateNearlyEnded. Long enough for a long weekend. */
-    static final Duration CERTIFICATE_LEFT_PROBLEM = Duration.ofDays(3);
+    public static final Duration CERTIFICATE_LEFT_PROBLEM = Duration.ofDays(3);
 
     private Thresholds() {}
 }

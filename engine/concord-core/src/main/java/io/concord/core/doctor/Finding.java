@@ -1,12 +1,12 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
 /**
  * The result of one check for one subject.
  *
  * @param advice what to do about it; empty if the verdict is {@link Verdict#OK}
  */
-record Finding(Check check, Subject subject, Verdict verdict, Measure measured, String advice) {
-    Finding {
+public record Finding(Check check, Subject subject, Verdict verdict, Measure measured, String advice) {
+    public Finding {
         if (verdict == Verdict.OK) {
             advice = "";
         }
@@ -16,11 +16,11 @@ record Finding(Check check, Subject subject, Verdict verdict, Measure measured, 
         return new Finding(check, subject, Verdict.OK, measured, "");
     }
 
-    static Finding warning(Check check, Subject subject, Measure measured, String advice) {
+    public static Finding warning(Check check, Subject subject, Measure measured, String advice) {
         return new Finding(check, subject, Verdict.WARNING, measured, advice);
     }
 
-    static Finding problem(Check check, Subject subject, Measure measured, String advice) {
+    public static Finding problem(Check check, Subject subject, Measure measured, String advice) {
         return new Finding(check, subject, Verdict.PROBLEM, measured, advice);
     }
 }

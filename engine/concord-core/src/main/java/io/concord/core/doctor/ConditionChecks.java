@@ -1,4 +1,4 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
 import java.time.Duration;
 import java.util.Locale;
@@ -101,7 +101,9 @@ final class ConditionChecks {
     }
 
     private static String snapshot(MemberFacts member) {
-        return "'concord snapshot --endpoint " + member.endpoint() + "'";
+        return member.endpoint()
+                .map(endpoint -> "'concord snapshot --endpoint " + endpoint + "'")
+                .orElse("'concord snapshot' with the --endpoint of " + member.id());
     }
 
     private static Finding memory(MemberFacts member) {

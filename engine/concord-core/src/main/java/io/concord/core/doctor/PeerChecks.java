@@ -1,4 +1,4 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
 import java.util.stream.Stream;
 

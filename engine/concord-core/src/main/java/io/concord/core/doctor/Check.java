@@ -1,9 +1,9 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
 import java.util.Locale;
 
 /** The checks of {@code concord doctor}, in the order of its report. */
-enum Check {
+public enum Check {
     /** Whether an endpoint answers, and how fast. */
     ANSWER,
     /** Whether there is a leader, and whether all members name the same one. */
@@ -36,7 +36,7 @@ enum Check {
     VERSION;
 
     /** Returns the name for tables and JSON, such as {@code round-trip}. */
-    String word() {
+    public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -1,6 +1,6 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
-import io.concord.cli.members.Member;
+import io.concord.core.doctor.MemberFacts.Member;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,36 +1,50 @@
 package io.concord.cli.doctor;
 
 import io.concord.cli.console.ExitCodes;
-import java.util.stream.Stream;
+import io.concord.core.doctor.Check;
+import io.concord.core.doctor.Examination;
+import io.concord.core.doctor.Finding;
+import io.concord.core.doctor.Measure;
+import io.concord.core.doctor.MemberFacts;
+import io.concord.core.doctor.Subject;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Checks whether every member answers, and how fast. */
-final class AnswerCheck {
-    private AnswerCheck() {}
+/**
+ * The answers of all endpoints.
+ *
+ * @param members those that answered, each once, ordered by id
+ * @param silent the endpoints that gave no usable answer
+ */
+record Answers(List<MemberFacts> members, List<Silent> silent) {
+    /**
+     * An endpoint that gave no usable answer.
+     *
+     * @param exitCode one of {@link ExitCodes}
+     */
+    record Silent(URI endpoint, int exitCode, String reason) {}
 
-    static Stream<Finding> of(Examination examination) {
-        var answered = examination.members().stream().map(AnswerCheck::answered);
-        var silent = examination.silent().stream().map(AnswerCheck::silent);
+    Answers {
+        members = List.copyOf(members);
+        silent = List.copyOf(silent);
+    }
+
+    /** Returns the findings about the members, the endpoints and this machine. At least one member must have answered. */
+    List<Finding> findings() {
+        var examination = new Examination(members);
+        var more = new ArrayList<Finding>();
+        silent.forEach(endpoint -> more.add(unanswered(endpoint)));
         // A silent endpoint may belong to a missing member. Only if more members are missing than endpoints are silent,
         // some have no endpoint here.
-        var unasked = examination.unheard().size() > examination.silent().size()
-                ? examination.unheard().stream().map(AnswerCheck::unasked)
-                : Stream.<Finding>empty();
-        return Stream.of(answered, silent, unasked).flatMap(findings -> findings);
+        if (examination.unheard().size() > silent.size()) {
+            examination.unheard().forEach(id -> more.add(unasked(id)));
+        }
+        more.add(examination.clockHere());
+        return examination.findings(more);
     }
 
-    private static Finding answered(MemberFacts member) {
-        double millis = member.clocks().roundTripMillis();
-        return new Finding(
-                Check.ANSWER,
-                Subject.of(member.id()),
-                Verdict.above(millis, Thresholds.ANSWER_MILLIS_WARNING, Double.MAX_VALUE),
-                Measure.millis(millis)
-                        .and(", up " + Measure.time(member.clusterView().uptime())),
-                "check the load and the heap of " + member.endpoint()
-                        + ", and the network between here and there; run 'concord doctor' on another machine to tell them apart");
-    }
-
-    private static Finding silent(Examination.Silent silent) {
+    private static Finding unanswered(Silent silent) {
         return Finding.problem(
                 Check.ANSWER,
                 Subject.of(silent.endpoint().toString()),

@@ -1,9 +1,9 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
 import java.util.Locale;
 
 /** The result of a check, from best to worst. */
-enum Verdict {
+public enum Verdict {
     OK,
     /** It works, but an operator should look at it. */
     WARNING,
@@ -21,7 +21,7 @@ enum Verdict {
     }
 
     /** Returns the name for tables and JSON. */
-    String word() {
+    public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,7 +1,6 @@
-package io.concord.cli.doctor;
+package io.concord.core.doctor;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,22 +19,20 @@ final class ClockCheck {
 
     static Stream<Finding> of(Examination examination) {
         var offsets = offsets(examination.members());
-        var sorted = offsets.values().stream()
-                .sorted(Comparator.comparingDouble(Offset::millis))
-                .toList();
-        if (sorted.isEmpty()) {
-            return Stream.empty();
-        }
-        var middle = sorted.get((sorted.size() - 1) / 2);
+        var middle = median(offsets);
         double skewMillis = examination.members().stream()
                 .map(member -> member.condition().clockSkew())
                 .min(Comparator.naturalOrder())
                 .orElse(Duration.ZERO)
                 .toMillis();
-        var findings = new ArrayList<Finding>();
-        offsets.forEach((id, offset) -> findings.add(member(id, offset, middle, skewMillis)));
-        findings.add(here(middle));
-        return findings.stream();
+        return offsets.entrySet().stream().map(one -> member(one.getKey(), one.getValue(), middle, skewMillis));
+    }
+
+    private static Offset median(Map<String, Offset> offsets) {
+        var sorted = offsets.values().stream()
+                .sorted(Comparator.comparingDouble(Offset::millis))
+                .toList();
+        return sorted.get((sorted.size() - 1) / 2);
     }
 
     /** Returns the offset by member id, also for members that did not answer but that another member has reached. */
@@ -72,7 +69,8 @@ final class ClockCheck {
                         + " concord.auth.clock-skew-seconds it refuses valid tokens. Expiry of entries does not depend on it");
     }
 
-    private static Finding here(Offset middle) {
+    static Finding here(Examination examination) {
+        var middle = median(offsets(examination.members()));
         return new Finding(
                 Check.CLOCK,
                 Subject.HERE,

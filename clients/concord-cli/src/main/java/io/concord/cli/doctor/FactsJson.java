@@ -1,0 +1,118 @@
+package io.concord.cli.doctor;
+
+import io.concord.cli.console.CommandFailure;
+import io.concord.cli.members.StatusView;
+import io.concord.core.doctor.MemberFacts;
+import io.concord.core.doctor.MemberFacts.Certificate;
+import io.concord.core.doctor.MemberFacts.Clocks;
+import io.concord.core.doctor.MemberFacts.ClusterView;
+import io.concord.core.doctor.MemberFacts.Condition;
+import io.concord.core.doctor.MemberFacts.Disk;
+import io.concord.core.doctor.MemberFacts.Member;
+import io.concord.core.doctor.MemberFacts.Peer;
+import io.concord.core.doctor.MemberFacts.Sync;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import java.net.URI;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Reads the facts of a member from its answers to {@code /v1/cluster/status} and {@code /v1/cluster/diagnosis}. */
+final class FactsJson {
+    private FactsJson() {}
+
+    /**
+     * Combines a member's status and its diagnosis.
+     *
+     * @param asked when the diagnosis was requested, by this machine's clock
+     * @param elapsedMillis from the request to the arrival of the diagnosis
+     * @throws CommandFailure if the answers do not have the expected form
+     */
+    static MemberFacts read(
+            URI endpoint, StatusView status, JsonObject diagnosis, Instant asked, double elapsedMillis) {
+        try {
+            return new MemberFacts(
+                    Optional.of(endpoint),
+                    Clocks.of(asked, elapsedMillis, instant(diagnosis, "receivedAt"), instant(diagnosis, "answeredAt")),
+                    clusterView(status),
+                    condition(diagnosis),
+                    diagnosis.getJsonArray("peers").getValuesAs(FactsJson::peer));
+        } catch (NullPointerException | ClassCastException | DateTimeException e) {
+            throw CommandFailure.local(endpoint + " did not answer in the format of this Concord version", e);
+        }
+    }
+
+    private static ClusterView clusterView(StatusView status) {
+        var body = status.body();
+        return new ClusterView(
+                status.node(),
+                body.getString("version"),
+                millis(body, "uptimeMillis"),
+                status.leader(),
+                number(body, "term"),
+                number(body, "majority"),
+                number(body, "reachableVoters"),
+                number(body, "memoryBytes"),
+                number(body, "memoryBytesMax"),
+                status.members().stream()
+                        .map(one -> new Member(one.id(), one.voter(), one.reachable(), one.lagEntries(), one.version()))
+                        .toList());
+    }
+
+    private static Condition condition(JsonObject body) {
+        return new Condition(
+                body.getString("java"),
+                instant(body, "answeredAt"),
+                text(body, "failure"),
+                text(body, "alarm"),
+                millis(body, "electionTimeoutMillis"),
+                millis(body, "clockSkewMillis"),
+                disk(body.getJsonObject("disk")),
+                Optional.ofNullable(body.getJsonObject("sync")).map(FactsJson::sync),
+                body.getJsonArray("certificates").getValuesAs(FactsJson::certificate));
+    }
+
+    private static Disk disk(JsonObject body) {
+        return new Disk(number(body, "freeBytes"), number(body, "totalBytes"), number(body, "logBytes"));
+    }
+
+    private static Sync sync(JsonObject body) {
+        return new Sync(
+                number(body, "count"),
+                millis(body, "overMillis"),
+                body.getJsonNumber("p50Millis").doubleValue(),
+                body.getJsonNumber("p99Millis").doubleValue(),
+                body.getJsonNumber("maxMillis").doubleValue());
+    }
+
+    private static Certificate certificate(JsonObject body) {
+        return new Certificate(body.getString("port"), text(body, "endsAt").map(Instant::parse));
+    }
+
+    private static Peer peer(JsonObject body) {
+        return new Peer(
+                body.getString("id"),
+                body.getString("address"),
+                text(body, "port"),
+                Optional.ofNullable(body.getJsonNumber("roundTripMillis")).map(JsonNumber::doubleValue),
+                Optional.ofNullable(body.getJsonNumber("clockOffsetMillis")).map(JsonNumber::longValue));
+    }
+
+    private static Optional<String> text(JsonObject body, String name) {
+        return Optional.ofNullable(body.getString(name, null));
+    }
+
+    private static long number(JsonObject body, String name) {
+        return body.getJsonNumber(name).longValue();
+    }
+
+    private static Duration millis(JsonObject body, String name) {
+        return Duration.ofMillis(number(body, name));
+    }
+
+    private static Instant instant(JsonObject body, String name) {
+        return Instant.ofEpochMilli(number(body, name));
+    }
+}
