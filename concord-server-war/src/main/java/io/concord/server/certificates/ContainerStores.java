@@ -2,6 +2,7 @@ package io.concord.server.certificates;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -50,6 +51,11 @@ public record ContainerStores(Path directory, String password, Reload container)
     /** Reads the key and the certificate that the container serves now, made by itself or installed by this class. */
     Credentials served() throws CertificateFileException {
         return new CertificateSource.KeyStoreFile(directory.resolve(FILE), password).read();
+    }
+
+    /** Returns the bytes of the key store, without decrypting it. */
+    ByteBuffer content() throws IOException {
+        return ByteBuffer.wrap(Files.readAllBytes(directory.resolve(FILE)));
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.concord.server.certificates;
 
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
@@ -30,6 +32,9 @@ public final class HttpsCertificates implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(HttpsCertificates.class.getName());
 
+    /** The end of the certificate in a key store. Decrypting the store is too slow to repeat it for each checkup. */
+    private record KnownEnd(ByteBuffer content, Instant end) {}
+
     private final ContainerStores stores;
     private final Clock clock;
     private final List<WatchedFiles> watched = new ArrayList<>();
@@ -42,6 +47,7 @@ public final class HttpsCertificates implements AutoCloseable {
     private @Nullable Credentials credentials;
     private List<X509Certificate> authorities = List.of();
     private volatile boolean started;
+    private volatile @Nullable KnownEnd lastEnd;
 
     /**
      * Whether to install the last change again, because a connection made at that moment can have made the container keep the old
@@ -82,8 +88,14 @@ public final class HttpsCertificates implements AutoCloseable {
     /** Returns the time until which the certificate of new connections is valid; empty if it cannot be read. */
     public Optional<Instant> end() {
         try {
-            return Optional.of(stores.served().end());
-        } catch (CertificateFileException e) {
+            var content = stores.content();
+            var known = lastEnd;
+            if (known == null || !known.content().equals(content)) {
+                known = new KnownEnd(content, stores.served().end());
+                lastEnd = known;
+            }
+            return Optional.of(known.end());
+        } catch (IOException | CertificateFileException e) {
             return Optional.empty();
         }
     }

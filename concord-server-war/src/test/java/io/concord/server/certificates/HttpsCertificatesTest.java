@@ -96,6 +96,19 @@ class HttpsCertificatesTest {
     }
 
     @Test
+    void the_end_of_the_certificate_follows_a_renewal() throws Exception {
+        AUTHORITY.pem(chain(), key(), tomorrow);
+
+        try (var certificates = start(pem())) {
+            var before = certificates.end().orElseThrow();
+
+            AUTHORITY.pem(chain(), key(), tomorrow.plus(Duration.ofHours(1)));
+
+            await().untilAsserted(() -> assertThat(certificates.end()).contains(before.plus(Duration.ofHours(1))));
+        }
+    }
+
+    @Test
     void a_changed_certificate_is_installed() throws Exception {
         AUTHORITY.pem(chain(), key(), tomorrow);
         try (var certificates = start(pem())) {
