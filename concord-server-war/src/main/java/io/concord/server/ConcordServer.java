@@ -15,12 +15,14 @@ import io.concord.server.raft.NodeStartException;
 import io.concord.server.service.AccessControl;
 import io.concord.server.service.BackupService;
 import io.concord.server.service.BatchService;
+import io.concord.server.service.CheckupService;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterService;
 import io.concord.server.service.DiagnosisService;
 import io.concord.server.service.RevocationService;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.TokenService;
+import io.concord.server.service.Traffic;
 import io.concord.server.service.locks.LockService;
 import io.concord.server.service.rate.RateLimits;
 import io.concord.server.service.watch.WatchService;
@@ -161,6 +163,18 @@ public class ConcordServer {
     @Singleton
     DiagnosisService diagnoses() {
         return service(DiagnosisService.class);
+    }
+
+    @Produces
+    @Singleton
+    CheckupService checkups() {
+        return service(CheckupService.class);
+    }
+
+    @Produces
+    @Singleton
+    Traffic traffic() {
+        return service(Traffic.class);
     }
 
     @Produces

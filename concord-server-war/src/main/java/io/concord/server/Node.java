@@ -9,6 +9,7 @@ import io.concord.server.service.AccessControl;
 import io.concord.server.service.BackupService;
 import io.concord.server.service.BatchLimits;
 import io.concord.server.service.BatchService;
+import io.concord.server.service.CheckupService;
 import io.concord.server.service.ClusterService;
 import io.concord.server.service.DiagnosisService;
 import io.concord.server.service.MemoryGuard;
@@ -20,6 +21,7 @@ import io.concord.server.service.SigningKeyLookup;
 import io.concord.server.service.StoreLimits;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.TokenService;
+import io.concord.server.service.Traffic;
 import io.concord.server.service.locks.LockService;
 import io.concord.server.service.locks.Turns;
 import io.concord.server.service.rate.RateLimits;
@@ -156,6 +158,8 @@ public final class Node implements AutoCloseable {
     private List<Object> services(NodeHost host) {
         var store = store();
         var limits = config.limits();
+        var diagnoses = diagnoses(host);
+        var traffic = new Traffic();
         return List.of(
                 config,
                 audit,
@@ -165,7 +169,9 @@ public final class Node implements AutoCloseable {
                 member.cluster(),
                 rates(host),
                 callers(host),
-                diagnoses(host),
+                diagnoses,
+                traffic,
+                checkups(host, diagnoses, traffic),
                 new BatchService(log, store, new BatchLimits(limits.batchOperationsMax(), limits.batchBytesMax())),
                 new WatchService(log, watches, clock, access),
                 new LockService(store, turns, watches),
@@ -220,6 +226,13 @@ public final class Node implements AutoCloseable {
                 new NodeDiagnosis.Allowances(
                         config.raft().electionTimeout(), config.access().clockSkew()),
                 clock);
+    }
+
+    private CheckupService checkups(NodeHost host, DiagnosisService diagnoses, Traffic traffic) {
+        var checkups = new CheckupService(
+                host.served(member.cluster()), diagnoses, traffic, member.reports(), member.answers(), clock);
+        member.reports().answerWith(checkups::report);
+        return checkups;
     }
 
     private Optional<TokenSecret> secret() {

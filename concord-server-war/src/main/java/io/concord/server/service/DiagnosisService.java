@@ -3,6 +3,7 @@ package io.concord.server.service;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -48,23 +49,37 @@ public final class DiagnosisService {
      * that the metrics do not.
      */
     public CompletionStage<NodeDiagnosis> diagnose(Caller caller) {
-        access.require(caller, log.localView().rules(), List.of(Permission.everything(Verb.READ)));
+        requirePermission(caller);
         var receivedAt = clock.instant();
-        return instruments
-                .peers()
-                .probe()
-                .thenApply(peers -> new NodeDiagnosis(
-                        cluster.status().node(),
-                        java(),
-                        receivedAt,
-                        clock.instant(),
-                        cluster.failure(),
-                        cluster.alarm(),
-                        allowances,
-                        NodeDiagnosis.Disk.of(instruments.disk()),
-                        instruments.syncs().spread(),
-                        instruments.certificates().get(),
-                        peers));
+        return probe().thenApply(peers -> found(receivedAt, peers));
+    }
+
+    void requirePermission(Caller caller) {
+        access.require(caller, log.localView().rules(), List.of(Permission.everything(Verb.READ)));
+    }
+
+    CompletionStage<List<ProbedPeer>> probe() {
+        return instruments.peers().probe();
+    }
+
+    boolean hasDisk() {
+        return instruments.disk().exists();
+    }
+
+    /** Reads the node's own figures, which can wait for the disk. */
+    NodeDiagnosis found(Instant receivedAt, List<ProbedPeer> peers) {
+        return new NodeDiagnosis(
+                cluster.status().node(),
+                java(),
+                receivedAt,
+                clock.instant(),
+                cluster.failure(),
+                cluster.alarm(),
+                allowances,
+                NodeDiagnosis.Disk.of(instruments.disk()),
+                instruments.syncs().spread(),
+                instruments.certificates().get(),
+                peers);
     }
 
     private static String java() {

@@ -13,4 +13,9 @@ public interface DiskUse {
 
     /** Returns the size of that disk. */
     long totalBytes();
+
+    /** Returns false for a node that keeps its data in memory. Such a node has no other members. */
+    default boolean exists() {
+        return true;
+    }
 }

@@ -1,6 +1,7 @@
 package io.concord.server.service;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -28,6 +29,11 @@ public record ProbedPeer(String id, String address, Optional<Contact> contact, O
         /** Nothing answers in time. */
         SILENT,
         /** The host name cannot be resolved. */
-        UNKNOWN_HOST
+        UNKNOWN_HOST;
+
+        /** Returns the name for JSON and for the checks, such as {@code unknown-host}. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 }

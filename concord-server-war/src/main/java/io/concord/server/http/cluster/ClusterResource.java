@@ -5,6 +5,7 @@ import static io.concord.server.json.JsonFactory.JSON;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
+import io.concord.server.service.CheckupService;
 import io.concord.server.service.ClusterService;
 import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.Deadline;
@@ -31,12 +32,19 @@ import java.util.concurrent.CompletionStage;
 public class ClusterResource extends StoreResource {
     private final ClusterService cluster;
     private final DiagnosisService diagnoses;
+    private final CheckupService checkups;
 
     @Inject
-    public ClusterResource(ClusterService cluster, DiagnosisService diagnoses, StoreService store, NodeConfig config) {
+    public ClusterResource(
+            ClusterService cluster,
+            DiagnosisService diagnoses,
+            CheckupService checkups,
+            StoreService store,
+            NodeConfig config) {
         super(store, config);
         this.cluster = cluster;
         this.diagnoses = diagnoses;
+        this.checkups = checkups;
     }
 
     @GET
@@ -57,6 +65,14 @@ public class ClusterResource extends StoreResource {
     public CompletionStage<Response> diagnosis() {
         query(Set.of());
         return diagnoses.diagnose(caller()).thenApply(found -> json(DiagnosisJson.described(found)));
+    }
+
+    /** Returns the condition of all members, and what {@code concord doctor} would say about it. */
+    @GET
+    @Path("checkup")
+    public CompletionStage<Response> checkup() {
+        query(Set.of());
+        return checkups.checkUp(caller()).thenApply(found -> json(CheckupJson.described(found)));
     }
 
     @POST

@@ -1,14 +1,12 @@
 package io.concord.server.http.cluster;
 
 import static io.concord.server.json.JsonFactory.JSON;
+import static io.concord.server.service.SelfReport.millis;
 
 import io.concord.server.service.NodeDiagnosis;
 import io.concord.server.service.ProbedPeer;
 import io.concord.server.service.RecentTimes;
 import jakarta.json.JsonObjectBuilder;
-import java.time.Duration;
-import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 
 /** The diagnosis of a node as JSON. Members of an object that are unknown are left out. */
 final class DiagnosisJson {
@@ -62,17 +60,10 @@ final class DiagnosisJson {
 
     private static JsonObjectBuilder described(ProbedPeer peer) {
         var object = JSON.createObjectBuilder().add("id", peer.id()).add("address", peer.address());
-        peer.port()
-                .ifPresent(port ->
-                        object.add("port", port.name().toLowerCase(Locale.ROOT).replace('_', '-')));
+        peer.port().ifPresent(port -> object.add("port", port.word()));
         peer.contact()
                 .ifPresent(contact -> object.add("roundTripMillis", millis(contact.roundTrip()))
                         .add("clockOffsetMillis", contact.clockOffset().toMillis()));
         return object;
-    }
-
-    /** Converts a duration to milliseconds with three decimals. */
-    private static double millis(Duration duration) {
-        return TimeUnit.NANOSECONDS.toMicros(duration.toNanos()) / 1_000.0;
     }
 }

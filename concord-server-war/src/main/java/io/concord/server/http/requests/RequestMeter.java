@@ -7,6 +7,9 @@ public interface RequestMeter {
     /** The operation of a request that was refused before its operation was known. */
     String NO_OPERATION = "none";
 
+    /** The operation that takes as long as the caller wants to wait: a request for a lock. */
+    String WAITING = "acquire";
+
     /** The result of a request that was served. */
     String OK = "ok";
 

@@ -54,6 +54,11 @@ final class NodeDisk implements DiskUse {
         return answered(() -> Files.getFileStore(directory).getTotalSpace());
     }
 
+    @Override
+    public boolean exists() {
+        return !directory.toString().isEmpty();
+    }
+
     /** Returns the size of a file; 0 if it was deleted meanwhile, as old segments and snapshots are. */
     private static long size(Path file) throws IOException {
         try {
@@ -65,8 +70,7 @@ final class NodeDisk implements DiskUse {
 
     private long answered(Question question) {
         try {
-            // A node that keeps its data in memory has no directory.
-            return directory.toString().isEmpty() ? UNKNOWN : question.ask();
+            return exists() ? question.ask() : UNKNOWN;
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "the size of " + directory + " is not known", e);
             return UNKNOWN;

@@ -19,6 +19,7 @@ import io.concord.server.raft.member.MemberSetup;
 import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.peers.PeerMessage;
 import io.concord.server.raft.peers.PeerPings;
+import io.concord.server.raft.peers.ReportExchange;
 import io.concord.server.raft.requests.AppliedTime;
 import io.concord.server.raft.requests.Barrier;
 import io.concord.server.raft.requests.Formats;
@@ -30,6 +31,7 @@ import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterControl;
 import io.concord.server.service.DiskUse;
 import io.concord.server.service.PeerProbe;
+import io.concord.server.service.PeerReports;
 import io.concord.server.service.ReplicatedLog;
 import java.lang.System.Logger.Level;
 import java.time.Clock;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jgroups.raft.Settable;
@@ -71,6 +74,7 @@ public final class RaftNode implements AutoCloseable {
     private final RaftCluster cluster;
     private final RaftControl control;
     private final PeerPings pings;
+    private final ReportExchange reports;
     private final RaftLog log;
     private final FailStop failStop = new FailStop(this::stopServing);
     private final PauseWatch pauses = new PauseWatch(System::nanoTime);
@@ -142,6 +146,7 @@ public final class RaftNode implements AutoCloseable {
         this.cluster = cluster(version, formats.versions().newestLevel());
         this.control = new RaftControl(opened, cluster, threads.timers(), threads.answers(), pauses);
         this.pings = pings();
+        this.reports = new ReportExchange(member.peers(), threads.completions());
         this.log = log(
                 opened.log(),
                 store.replies(),
@@ -167,6 +172,15 @@ public final class RaftNode implements AutoCloseable {
 
     public PeerProbe peers() {
         return pings;
+    }
+
+    public PeerReports reports() {
+        return reports;
+    }
+
+    /** Returns the threads for callbacks that may wait, such as those that write a response. */
+    public Executor answers() {
+        return threads.answers();
     }
 
     /**
@@ -405,6 +419,10 @@ public final class RaftNode implements AutoCloseable {
                 pings.onPing(ping, reply);
             } else if (message instanceof PeerMessage.Pong pong) {
                 pings.onPong(pong);
+            } else if (message instanceof PeerMessage.Examine question) {
+                reports.onExamine(question, reply);
+            } else if (message instanceof PeerMessage.Examined answer) {
+                reports.onExamined(answer);
             }
         }
     }

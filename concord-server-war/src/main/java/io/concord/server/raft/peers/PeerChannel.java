@@ -55,7 +55,7 @@ public final class PeerChannel implements PeerSender {
     @Override
     public boolean sendTo(String member, PeerMessage message) {
         var address = addresses.apply(member);
-        return address != null && send(address, message);
+        return address != null && Dialect.announcedBy(address) >= message.level() && send(address, message);
     }
 
     /**

@@ -1,9 +1,17 @@
 package io.concord.server.raft.peers;
 
+import io.concord.core.format.FormatLevel;
 import io.concord.server.service.MemberReport;
+import io.concord.server.service.PeerReports;
+import io.concord.server.service.SelfReport;
 
 /** A message between members that is not part of Raft itself. */
 public sealed interface PeerMessage {
+    /** Returns the format level that a member must announce to be sent this kind of message. */
+    default int level() {
+        return FormatLevel.FIRST;
+    }
+
     /** Asks the leader to put a command into the log. The {@link Answer} repeats the {@code id}. */
     // Justification: the bytes go from the network to the log unchanged, and messages are never compared.
     @SuppressWarnings("ArrayRecordComponent")
@@ -20,4 +28,20 @@ public sealed interface PeerMessage {
 
     /** The answer to a {@link Ping} with the same {@code id}, and the clock of the member that answers. */
     record Pong(long id, long clockMillis) implements PeerMessage {}
+
+    /** Asks one member for its report, for a checkup. {@link Examined} repeats the {@code id}. */
+    record Examine(long id) implements PeerMessage {
+        @Override
+        public int level() {
+            return PeerReports.LEVEL;
+        }
+    }
+
+    /** The answer to an {@link Examine} with the same {@code id}. */
+    record Examined(long id, SelfReport report) implements PeerMessage {
+        @Override
+        public int level() {
+            return PeerReports.LEVEL;
+        }
+    }
 }

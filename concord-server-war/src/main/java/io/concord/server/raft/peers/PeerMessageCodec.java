@@ -19,7 +19,11 @@ import java.nio.ByteBuffer;
  *            string checkpoint digest
  * 4 Ping     i64 id
  * 5 Pong     i64 id, i64 clock in milliseconds since 1970
+ * 6 Examine  i64 id
+ * 7 Examined i64 id, the report in {@link SelfReportFormat}
  * </pre>
+ *
+ * <p>Tags 6 and 7 go only to members that announce level 2, so the format keeps its version.
  */
 final class PeerMessageCodec {
     private static final String FORMAT = Format.PEER_MESSAGE.text();
@@ -28,6 +32,8 @@ final class PeerMessageCodec {
     private static final int REPORT = 3;
     private static final int PING = 4;
     private static final int PONG = 5;
+    private static final int EXAMINE = 6;
+    private static final int EXAMINED = 7;
 
     private static final int APPLIED = 0;
     private static final int NOT_LEADER = 1;
@@ -49,6 +55,10 @@ final class PeerMessageCodec {
             out.u8(PING).i64(ping.id());
         } else if (message instanceof PeerMessage.Pong pong) {
             out.u8(PONG).i64(pong.id()).i64(pong.clockMillis());
+        } else if (message instanceof PeerMessage.Examine examine) {
+            out.u8(EXAMINE).i64(examine.id());
+        } else if (message instanceof PeerMessage.Examined examined) {
+            SelfReportFormat.write(out.u8(EXAMINED).i64(examined.id()), examined.report());
         }
         return out.toByteArray();
     }
@@ -63,6 +73,8 @@ final class PeerMessageCodec {
             case REPORT -> new PeerMessage.Report(readReport(in));
             case PING -> new PeerMessage.Ping(in.i64());
             case PONG -> new PeerMessage.Pong(in.i64(), in.i64());
+            case EXAMINE -> new PeerMessage.Examine(in.i64());
+            case EXAMINED -> new PeerMessage.Examined(in.i64(), SelfReportFormat.read(in));
             default -> throw FormatException.unknownTag(FORMAT, tag);
         };
         in.expectEnd();

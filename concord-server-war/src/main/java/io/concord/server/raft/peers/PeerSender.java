@@ -19,7 +19,7 @@ public interface PeerSender {
     void report(MemberReport report);
 
     /**
-     * Sends a message to a member.
+     * Sends a message to a member, unless its release does not know that kind of message.
      *
      * @return false if the message was certainly not sent; true does not mean that it arrives
      */

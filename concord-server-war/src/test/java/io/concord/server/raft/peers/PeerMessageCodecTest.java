@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.core.command.ReplyCodec;
+import io.concord.core.doctor.MemberFacts;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Reply;
 import io.concord.server.service.MemberReport;
+import io.concord.server.service.SelfReport;
+import io.concord.server.service.Traffic;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,9 +35,35 @@ class PeerMessageCodecTest {
             new PeerMessage.Answer(10, new Attempt.Lost()),
             new PeerMessage.Ping(12),
             new PeerMessage.Pong(12, 1_800_000_000_000L),
+            new PeerMessage.Examine(13),
+            new PeerMessage.Examined(13, selfReport()),
             new PeerMessage.Report(new MemberReport(
                     "n1", "leader", "n1", 4, 100, 99, 101, 90, 80, 7_000, 8_000, 9_000, 60_000, "0.1.0", 64, "ab12"))
         };
+    }
+
+    private static SelfReport selfReport() {
+        var now = Instant.parse("2026-01-01T00:00:00Z");
+        var members = List.of(
+                new MemberFacts.Member("n1", true, false, Optional.empty(), Optional.empty()),
+                new MemberFacts.Member("n2", false, true, Optional.of(5L), Optional.of("0.2.0")));
+        return new SelfReport(
+                now,
+                new MemberFacts.ClusterView(
+                        "n2", "0.2.0", Duration.ofDays(2), Optional.of("n3"), 4, 2, 1, 70, 90, members),
+                new MemberFacts.Condition(
+                        "17",
+                        now.plusMillis(3),
+                        Optional.of("the disk failed"),
+                        Optional.of("the states differ"),
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(30),
+                        new MemberFacts.Disk(-1, 8, 6),
+                        Optional.of(new MemberFacts.Sync(9, Duration.ofMinutes(8), 0.5, 1.5, 2.5)),
+                        List.of(new MemberFacts.Certificate("https", Optional.of(now.plusSeconds(60))))),
+                List.of(new MemberFacts.Peer("n3", "h3:7800", Optional.of("open"), Optional.of(0.8), Optional.of(-7L))),
+                new Traffic.Counts(
+                        1, 2, 3, 4, LongStream.range(0, Traffic.BUCKETS).boxed().toList()));
     }
 
     @ParameterizedTest

@@ -6,9 +6,10 @@ import io.concord.server.http.admission.WireGate;
 import io.concord.server.http.batch.BatchEndpoint;
 import io.concord.server.http.batch.ConnectionEndpoint;
 import io.concord.server.http.console.ConsoleEndpoint;
-import io.concord.server.http.requests.RequestMeter;
+import io.concord.server.http.requests.CountedRequests;
 import io.concord.server.http.requests.StreamThreads;
 import io.concord.server.http.watches.WatchEndpoint;
+import io.concord.server.service.Traffic;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletContext;
@@ -39,7 +40,6 @@ final class Container implements AutoCloseable {
             List.of(BatchEndpoint.class, ConnectionEndpoint.class, ConsoleEndpoint.class);
 
     private static final String HOST = "localhost";
-    private static final RequestMeter NO_METER = (method, path, operation, result, elapsed) -> {};
 
     static {
         // Both would change the whole JVM.
@@ -53,7 +53,8 @@ final class Container implements AutoCloseable {
     private final ResteasyDeployment resources;
 
     Container(Node node) {
-        var injector = new Injector(node, List.of(streams, NO_METER));
+        var meter = new CountedRequests(node.service(Traffic.class).orElseThrow());
+        var injector = new Injector(node, List.of(streams, meter));
         connector = new LoopbackConnector(injector.get(NodeConfig.class).https());
         resources = Resources.deploy(injector);
         var context = new BareContext();
