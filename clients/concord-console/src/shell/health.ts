@@ -25,6 +25,11 @@ async function readStatus(): Promise<Schemas["Status"]> {
     }
 }
 
+/** Returns the status that `useHealth` polls, and sends no request of its own. */
+export function useStatus() {
+    return useQuery({ queryKey: ["status"], queryFn: readStatus, enabled: false, ...every(POLL_MILLIS) });
+}
+
 /** Asks the node for its status every second, and refreshes the page when the store or the cluster has changed. */
 export function useHealth(enabled: boolean): Health {
     const { data, error, dataUpdatedAt } = useQuery({

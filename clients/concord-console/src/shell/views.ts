@@ -1,4 +1,4 @@
-import { Database, FolderTree, History, Lock, type LucideIcon, ShieldCheck } from "lucide-preact";
+import { Database, FolderTree, Gauge, History, Lock, type LucideIcon, ShieldCheck } from "lucide-preact";
 import type { ComponentType } from "preact";
 import { AccessView } from "../access/AccessView";
 import { CachesView } from "../caches/CachesView";
@@ -7,6 +7,7 @@ import { CoordinationView } from "../coordination/CoordinationView";
 import { tabsFor } from "../coordination/kinds";
 import { EntriesView } from "../entries/EntriesView";
 import { HistoryView } from "../history/HistoryView";
+import { OverviewView } from "../overview/OverviewView";
 import type { Permissions } from "../session/permissions";
 
 export interface View {
@@ -19,9 +20,11 @@ export interface View {
 }
 
 const readsAnything = (user: Permissions) => user.namespaces().length > 0;
+const readsEverything = (user: Permissions) => user.may("read", "*", { prefix: "" });
 
 /** All views. A user starts at the first one that is offered. */
 export const views: View[] = [
+    { id: "overview", title: "Overview", Icon: Gauge, Page: OverviewView, isOffered: readsEverything },
     { id: "entries", title: "Entries", Icon: FolderTree, Page: EntriesView, isOffered: readsAnything },
     { id: "history", title: "History", Icon: History, Page: HistoryView, isOffered: readsAnything },
     {

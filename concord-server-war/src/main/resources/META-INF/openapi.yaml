@@ -2440,6 +2440,28 @@ paths:
         '406': { $ref: '#/components/responses/NotAcceptable' }
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/cluster/checkup:
+    get:
+      operationId: checkup
+      tags: [cluster]
+      summary: Examines all members and says what to do about each problem
+      description: |-
+        This node asks the other members for their condition, and judges it with the checks of `bin/concord doctor`.
+        It works without a leader. A member that does not answer within a second is reported as a finding.
+        Callers share one result for a second, and the checks `port` and `round-trip` can be ten seconds old.
+      x-concord-role: concord-reader
+      responses:
+        '200':
+          description: The results
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Checkup' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '406': { $ref: '#/components/responses/NotAcceptable' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
   /v1/cluster/snapshot:
     post:
       operationId: snapshot
@@ -6123,6 +6145,104 @@ components:
           description: Highest level of formats that the member's release reads
           type: integer
           minimum: 1
+    Checkup:
+      description: The condition of all members, as one node has gathered it
+      type: object
+      additionalProperties: false
+      required: [node, findings, members, latencyBoundsMillis]
+      properties:
+        node:
+          description: Id of the answering node
+          type: string
+        findings:
+          description: Results of all checks, also of those that passed, ordered by check
+          type: array
+          items: { $ref: '#/components/schemas/Finding' }
+        members:
+          description: The members that answered, ordered by id
+          type: array
+          items: { $ref: '#/components/schemas/MemberCheckup' }
+        latencyBoundsMillis:
+          description: Upper bound of each latency bucket but the last, in milliseconds
+          type: array
+          items: { type: number, minimum: 0 }
+    Finding:
+      description: The result of one check for one subject
+      type: object
+      additionalProperties: false
+      required: [check, subject, result, measured]
+      properties:
+        check:
+          description: Name of a check of `bin/concord doctor`, such as `disk`. Later releases can add checks.
+          type: string
+        subject:
+          description: Id of a member, or `cluster`
+          type: string
+        peer:
+          description: The other member, if the finding is about a connection
+          type: string
+        result:
+          type: string
+          enum: [ok, warning, problem]
+        measured:
+          description: The measured value or fact, as text for people
+          type: string
+        advice:
+          description: What to do about a warning or a problem
+          type: string
+    MemberCheckup:
+      description: The figures of one member. Unknown values are left out.
+      type: object
+      additionalProperties: false
+      required: [id, uptimeMillis, memoryBytes, memoryBytesMax, disk, certificates, requests]
+      properties:
+        id:
+          type: string
+        uptimeMillis: { $ref: '#/components/schemas/Count' }
+        memoryBytes: { $ref: '#/components/schemas/Count' }
+        memoryBytesMax: { $ref: '#/components/schemas/Count' }
+        disk:
+          description: The disk of the data directory, and the log on it. Sizes in bytes; -1 if unknown.
+          type: object
+          additionalProperties: false
+          required: [freeBytes, totalBytes, logBytes]
+          properties:
+            freeBytes: { type: integer, format: int64, minimum: -1 }
+            totalBytes: { type: integer, format: int64, minimum: -1 }
+            logBytes: { type: integer, format: int64, minimum: -1 }
+        syncP99Millis:
+          description: 99th percentile of the latest syncs of the log (fsync), in milliseconds
+          type: number
+          minimum: 0
+        certificates:
+          description: Certificates of the member's ports. `endsAt` is missing if the member cannot read one.
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [port]
+            properties:
+              port: { type: string, enum: [https, cluster] }
+              endsAt: { type: string, format: date-time }
+        requests:
+          description: |-
+            Requests that the member has answered since its start, without those below `/v1/cluster` and `/v1/authz`.
+            For a rate, divide the difference between two checkups by the difference of `uptimeMillis`.
+            Each request is a read (GET, HEAD, OPTIONS), a batch, or a write. `errors` counts those with a status of 500 or above.
+          type: object
+          additionalProperties: false
+          required: [reads, writes, batches, errors, latency]
+          properties:
+            reads: { $ref: '#/components/schemas/Count' }
+            writes: { $ref: '#/components/schemas/Count' }
+            batches: { $ref: '#/components/schemas/Count' }
+            errors: { $ref: '#/components/schemas/Count' }
+            latency:
+              description: |-
+                Number of requests in each bucket of `latencyBoundsMillis`, and then of slower ones.
+                Requests that can wait for a lock are left out.
+              type: array
+              items: { $ref: '#/components/schemas/Count' }
     Diagnosis:
       description: Diagnosis of a node. Unknown values are left out.
       type: object

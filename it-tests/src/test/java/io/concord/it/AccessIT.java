@@ -108,6 +108,7 @@ class AccessIT {
             new Endpoint("GET", "/v1/cluster/status", ALL),
             new Endpoint("GET", "/v1/cluster/members", ALL),
             new Endpoint("GET", "/v1/cluster/diagnosis", ALL),
+            new Endpoint("GET", "/v1/cluster/checkup", ALL),
             new Endpoint("POST", "/v1/cluster/snapshot", ADMINS),
             new Endpoint("POST", "/v1/cluster/hand-over", ADMINS),
             new Endpoint("POST", "/v1/cluster/finish-upgrade", ADMINS, ON_THE_LEADER),

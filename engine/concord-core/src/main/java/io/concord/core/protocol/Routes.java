@@ -93,6 +93,9 @@ public final class Routes {
     /** The results of the answering node's checks of itself and of its connections to the other members. */
     public static final String CLUSTER_DIAGNOSIS = "/v1/cluster/diagnosis";
 
+    /** The condition of all members, with the findings of {@code concord doctor}. */
+    public static final String CLUSTER_CHECKUP = "/v1/cluster/checkup";
+
     /** Makes the answering node write a snapshot. */
     public static final String CLUSTER_SNAPSHOT = "/v1/cluster/snapshot";
 
