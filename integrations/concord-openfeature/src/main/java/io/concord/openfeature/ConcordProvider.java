@@ -13,7 +13,7 @@ import io.concord.client.ConcordBuilder;
 import io.concord.client.config.ConfigChange;
 import io.concord.client.config.ConfigListener;
 import io.concord.client.config.StoredConfig;
-import io.concord.openfeature.evaluator.SharedRules;
+import io.concord.core.flags.SharedRules;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;

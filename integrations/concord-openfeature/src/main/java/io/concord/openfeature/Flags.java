@@ -6,16 +6,18 @@ import dev.openfeature.sdk.ImmutableMetadata;
 import dev.openfeature.sdk.ProviderEvaluation;
 import dev.openfeature.sdk.Reason;
 import io.concord.client.config.ConfigEntry;
-import io.concord.openfeature.evaluator.Document;
-import io.concord.openfeature.evaluator.Evaluation;
-import io.concord.openfeature.evaluator.Flag;
-import io.concord.openfeature.evaluator.FlagSet;
-import io.concord.openfeature.evaluator.Mistake;
-import io.concord.openfeature.evaluator.SharedRules;
+import io.concord.core.flags.Document;
+import io.concord.core.flags.Evaluation;
+import io.concord.core.flags.Flag;
+import io.concord.core.flags.FlagSet;
+import io.concord.core.flags.Mistake;
+import io.concord.core.flags.SharedRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 record Flags(Map<String, Served> byKey, List<String> problems) {
     static final Flags NONE = new Flags(Map.of(), List.of());
 
+    private static final long STACK_BYTES = 16 * 1024 * 1024;
+
     /** A flag with its values in the types of the SDK. */
     record Served(Flag flag, Map<String, Variant> variants, ImmutableMetadata metadata) {
         static Served of(Flag flag) {
@@ -39,6 +43,13 @@ record Flags(Map<String, Served> byKey, List<String> problems) {
 
     /** Returns the flags of these entries. A flag that has become invalid keeps its last valid definition. */
     Flags next(Map<String, ConfigEntry> entries) {
+        // The deepest flag needs about the whole stack of an ordinary thread. An overflow would stop the updates of all
+        // flags.
+        Executor deep = task -> new Thread(null, task, "concord-flags", STACK_BYTES).start();
+        return CompletableFuture.supplyAsync(() -> compiled(entries), deep).join();
+    }
+
+    private Flags compiled(Map<String, ConfigEntry> entries) {
         var documents = new HashMap<String, Document>();
         entries.forEach((key, entry) -> documents.put(key, Document.ofJson(entry.value())));
         var read = FlagSet.of(documents);
@@ -83,7 +94,7 @@ record Flags(Map<String, Served> byKey, List<String> problems) {
         if (served == null) {
             return failed(given, ErrorCode.FLAG_NOT_FOUND, "there is no flag '" + key + "'");
         }
-        var result = served.flag().evaluate(SdkValues.attributes(context));
+        var result = served.flag().evaluate(SdkValues.attributes(context), System::currentTimeMillis);
         var reason = result.reason().name();
         if (result.reason() == Evaluation.Reason.ERROR) {
             var code = served.flag().isValid() ? ErrorCode.GENERAL : ErrorCode.PARSE_ERROR;

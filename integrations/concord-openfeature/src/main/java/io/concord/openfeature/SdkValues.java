@@ -5,11 +5,13 @@ import dev.openfeature.sdk.ImmutableMetadata;
 import dev.openfeature.sdk.MutableStructure;
 import dev.openfeature.sdk.Structure;
 import dev.openfeature.sdk.Value;
-import io.concord.openfeature.evaluator.Attributes;
-import io.concord.openfeature.evaluator.Node;
-import io.concord.openfeature.evaluator.Numbers;
+import io.concord.core.flags.Attributes;
+import io.concord.core.flags.Node;
+import io.concord.core.flags.Numbers;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the values of the OpenFeature SDK and those of the evaluator. */
@@ -40,11 +42,18 @@ final class SdkValues {
     static Value value(Node json) {
         if (json.isObject()) {
             var members = new LinkedHashMap<String, Value>();
-            json.members().forEach((name, member) -> members.put(name, value(member)));
+            for (var member : json.members().entrySet()) {
+                members.put(member.getKey(), value(member.getValue()));
+            }
             return new Value(new MutableStructure(members));
         }
         if (json.isList()) {
-            return new Value(json.elements().stream().map(SdkValues::value).toList());
+            // Justification: loops, because a stream for each level overflows the stack.
+            var elements = new ArrayList<Value>();
+            for (var element : json.elements()) {
+                elements.add(value(element));
+            }
+            return new Value(List.copyOf(elements));
         }
         try {
             return new Value(json.plain(SdkValues::number));

@@ -1,8 +1,8 @@
 package io.concord.openfeature;
 
 import dev.openfeature.sdk.Value;
-import io.concord.openfeature.evaluator.Node;
-import io.concord.openfeature.evaluator.Numbers;
+import io.concord.core.flags.Node;
+import io.concord.core.flags.Numbers;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 

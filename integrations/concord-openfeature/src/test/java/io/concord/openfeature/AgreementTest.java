@@ -6,7 +6,7 @@ import dev.openfeature.sdk.EvaluationContext;
 import dev.openfeature.sdk.ImmutableContext;
 import dev.openfeature.sdk.Value;
 import io.concord.client.config.ConfigEntry;
-import io.concord.openfeature.evaluator.Document;
+import io.concord.core.flags.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

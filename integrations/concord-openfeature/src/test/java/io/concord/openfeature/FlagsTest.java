@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.ImmutableContext;
+import dev.openfeature.sdk.MutableContext;
 import dev.openfeature.sdk.ProviderEvaluation;
 import dev.openfeature.sdk.Value;
 import io.concord.client.config.ConfigEntry;
+import io.concord.core.flags.Node;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,35 @@ class FlagsTest {
         assertThat(title.getReason()).isEqualTo("STATIC");
         assertThat(title.getFlagMetadata().asUnmodifiableMap())
                 .isEqualTo(Map.of("team", "web", "since", 3, "beta", true, "share", 0.5));
+    }
+
+    @Test
+    void the_deepest_variants_and_rules_leave_room_on_the_stack() throws Exception {
+        int depth = Node.DEPTH_MAX - 4;
+        var list = "[".repeat(depth) + "]".repeat(depth);
+        var loops = "{\"some\": [[1], ".repeat(depth / 2) + "true" + "]}".repeat(depth / 2);
+        flag("variant", "{\"variants\": {\"a\": " + list + "}, \"defaultVariant\": " + list + "}");
+        flag("rule", "{\"variants\": {\"a\": \"found\"}, \"targeting\": {\"if\": [" + loops + ", \"a\"]}}");
+        var evaluation = new FutureTask<>(() -> text("rule", "alice", Map.of()));
+
+        new Thread(null, evaluation, "half of the usual stack", 512 * 1024).start();
+
+        assertThat(evaluation.get().getValue()).isEqualTo("found");
+    }
+
+    @Test
+    void a_context_that_contains_itself_is_an_error() {
+        flag("a", "{\"variants\": {\"on\": \"on\"}, \"targeting\": {\"if\": [{\"var\": \"list\"}, \"on\"]}}");
+        var list = new ArrayList<Value>();
+        var value = new Value(list);
+        list.add(value);
+
+        var result = Flags.NONE
+                .next(entries)
+                .evaluate("a", "given", new MutableContext(Map.of("list", value)), Variant::asString);
+
+        assertThat(result.getValue()).isEqualTo("given");
+        assertThat(result.getErrorMessage()).contains("too many levels");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.openfeature.evaluator.Flag;
+import io.concord.core.flags.Flag;
 import jakarta.json.Json;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.openfeature.evaluator.Attributes;
-import io.concord.openfeature.evaluator.Document;
-import io.concord.openfeature.evaluator.Evaluation;
-import io.concord.openfeature.evaluator.Flag;
+import io.concord.core.flags.Attributes;
+import io.concord.core.flags.Document;
+import io.concord.core.flags.Evaluation;
+import io.concord.core.flags.Flag;
 import jakarta.json.Json;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class EvalFlagCommand extends RemoteCommand {
         var attributes = attributes();
         var flag = flag();
         Finding.of(flag).forEach(finding -> terminal().warn(finding.toString()));
-        var evaluation = flag.evaluate(attributes);
+        var evaluation = flag.evaluate(attributes, System::currentTimeMillis);
         var result = Json.createObjectBuilder().add("flag", key);
         var variant = evaluation.variant();
         if (variant != null) {
@@ -88,6 +88,6 @@ final class EvalFlagCommand extends RemoteCommand {
         if (user.value() != null && !(user.value() instanceof String)) {
             throw usage("targetingKey in --context is " + user.type() + "; it must be a text, so put it in quotes");
         }
-        return name -> root.get(name).plain(number -> number);
+        return Attributes.of(root);
     }
 }

@@ -2,12 +2,12 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.core.flags.Flag;
+import io.concord.core.flags.FlagSet;
+import io.concord.core.flags.Mistake;
+import io.concord.core.flags.SharedRules;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Spelling;
-import io.concord.openfeature.evaluator.Flag;
-import io.concord.openfeature.evaluator.FlagSet;
-import io.concord.openfeature.evaluator.Mistake;
-import io.concord.openfeature.evaluator.SharedRules;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;

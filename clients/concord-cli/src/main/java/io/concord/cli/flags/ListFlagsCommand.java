@@ -2,8 +2,9 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.Table;
 import io.concord.cli.remote.RemoteCommand;
-import io.concord.openfeature.evaluator.Flag;
-import io.concord.openfeature.evaluator.Node;
+import io.concord.core.flags.Flag;
+import io.concord.core.flags.Node;
+import io.concord.core.flags.Split;
 import jakarta.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,25 +22,18 @@ final class ListFlagsCommand extends RemoteCommand {
         for (var flag : prefix.of(this::send).all().flags().values()) {
             json.add(Json.createObjectBuilder()
                     .add("flag", flag.key())
-                    .add("state", state(flag))
+                    .add("state", flag.state())
                     .add("definition", NodeJson.shown(flag.json()))
                     .add("mistakes", flag.mistakes().size()));
             table.row(
                     flag.key(),
-                    state(flag),
+                    flag.state(),
                     String.join(",", flag.variants().keySet()),
                     flag.json().get(Flag.DEFAULT_VARIANT).text(),
                     rules(flag.json().get(Flag.TARGETING)),
                     flag.mistakes().isEmpty() ? "" : flag.mistakes().size() + ", see 'concord flag check'");
         }
         return show(Json.createObjectBuilder().add("flags", json), () -> table);
-    }
-
-    private static String state(Flag flag) {
-        if (!flag.isValid()) {
-            return "INVALID";
-        }
-        return flag.isEnabled() ? Flag.ENABLED : Flag.DISABLED;
     }
 
     private static String rules(Node targeting) {

@@ -1,6 +1,6 @@
 package io.concord.cli.flags;
 
-import io.concord.openfeature.evaluator.Node;
+import io.concord.core.flags.Node;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.math.BigDecimal;
@@ -23,8 +23,7 @@ final class NodeJson {
         if (!node.isObject() && !node.isList()) {
             return false;
         }
-        var parts = node.isObject() ? node.members().values() : node.elements();
-        return levels == 0 || parts.stream().anyMatch(part -> isDeeper(part, levels - 1));
+        return levels == 0 || node.parts().stream().anyMatch(part -> isDeeper(part, levels - 1));
     }
 
     static JsonValue of(Node node) {

@@ -2,11 +2,11 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.remote.RemoteAnswer;
-import io.concord.openfeature.evaluator.Document;
-import io.concord.openfeature.evaluator.Flag;
-import io.concord.openfeature.evaluator.FlagSet;
-import io.concord.openfeature.evaluator.Mistake;
-import io.concord.openfeature.evaluator.SharedRules;
+import io.concord.core.flags.Document;
+import io.concord.core.flags.Flag;
+import io.concord.core.flags.FlagSet;
+import io.concord.core.flags.Mistake;
+import io.concord.core.flags.SharedRules;
 import io.concord.transport.Request;
 import java.util.ArrayList;
 import java.util.Collections;

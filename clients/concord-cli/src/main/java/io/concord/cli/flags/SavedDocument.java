@@ -2,8 +2,8 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.InputFile;
 import io.concord.cli.console.NodeLimits;
+import io.concord.core.flags.Document;
 import io.concord.core.format.SavedText;
-import io.concord.openfeature.evaluator.Document;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;

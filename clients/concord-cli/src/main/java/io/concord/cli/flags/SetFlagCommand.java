@@ -4,12 +4,15 @@ import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.ReasonOption;
+import io.concord.core.flags.Document;
+import io.concord.core.flags.Flag;
+import io.concord.core.flags.FlagDefinition;
+import io.concord.core.flags.Node;
+import io.concord.core.flags.RefusedChangeException;
+import io.concord.core.flags.SharedRules;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
-import io.concord.openfeature.evaluator.Document;
-import io.concord.openfeature.evaluator.Flag;
-import io.concord.openfeature.evaluator.SharedRules;
 import io.concord.transport.Request;
 import jakarta.json.Json;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,10 @@ import picocli.CommandLine.Parameters;
             "7:the flag does not exist or has no such variant"
         })
 final class SetFlagCommand extends ChangeCommand {
+    /** A new flag, which is off. */
+    private static final String SWITCH = """
+            {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "off"}""";
+
     @Mixin
     private PrefixOption prefix = new PrefixOption();
 
@@ -64,9 +71,8 @@ final class SetFlagCommand extends ChangeCommand {
         var stored = prefix.of(this::send);
         var before = stored.get(flag);
         var definition = before.map(entry -> definition(entry.document(), stored.prefix()))
-                .orElseGet(() -> FlagDefinition.create(flag, variant));
-        var after = (percent == null ? definition.forAll(variant, force) : definition.forSome(variant, percent, force))
-                .toString();
+                .orElseGet(this::created);
+        var after = NodeJson.of(changed(definition)).toString();
         var request = reason.on(Request.put(Routes.KV))
                 .with(QueryParameters.KEY, stored.prefix() + flag)
                 .json(after);
@@ -83,6 +89,41 @@ final class SetFlagCommand extends ChangeCommand {
         long revision = answer.headers().firstValueAsLong(Headers.REVISION).orElse(0);
         return show(
                 Json.createObjectBuilder().add("flag", flag).add("revision", revision), () -> "revision " + revision);
+    }
+
+    private Node changed(FlagDefinition definition) {
+        try {
+            return percent == null ? definition.forAll(variant, force) : definition.forSome(variant, percent, force);
+        } catch (RefusedChangeException e) {
+            var fact = String.valueOf(e.getMessage());
+            throw switch (e.cause()) {
+                case UNKNOWN_VARIANT -> new CommandFailure(ExitCodes.NOT_FOUND, fact);
+                case OWN_RULES -> refused(fact + "; change them with 'concord flag put', or replace them with --force");
+                case OTHER_SHARES -> refused(fact + "; to end that for a share of '" + variant + "', add --force");
+                case LARGE_WEIGHTS -> refused(fact + "; change them with 'concord flag put'");
+                case NO_OTHER_VARIANT ->
+                    CommandFailure.usage(fact + "; leave out --percent, or add a variant to its entry");
+                case SEVERAL_OTHER_VARIANTS ->
+                    CommandFailure.usage(
+                            fact + ". First choose the one for the other users: concord flag set " + flag + " VARIANT");
+            };
+        }
+    }
+
+    private static CommandFailure refused(String message) {
+        return new CommandFailure(ExitCodes.REFUSED, message);
+    }
+
+    /** Returns a new flag, which is off. Fails if new flags do not have the variant. */
+    private FlagDefinition created() {
+        var json = Document.ofJson(SWITCH).root();
+        if (!json.get(Flag.VARIANTS).members().containsKey(variant)) {
+            throw new CommandFailure(
+                    ExitCodes.NOT_FOUND,
+                    "there is no flag '" + flag + "', and a new one has only the variants on and off; to have '"
+                            + variant + "', store the flag with 'concord flag put'");
+        }
+        return new FlagDefinition(flag, json);
     }
 
     private FlagDefinition definition(Document entry, String below) {

@@ -2,10 +2,10 @@ package io.concord.cli.flags;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.core.flags.Flag;
+import io.concord.core.flags.Node;
+import io.concord.core.flags.SharedRules;
 import io.concord.core.model.Escaped;
-import io.concord.openfeature.evaluator.Flag;
-import io.concord.openfeature.evaluator.Node;
-import io.concord.openfeature.evaluator.SharedRules;
 import jakarta.json.Json;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Collections;
@@ -88,6 +88,6 @@ final class SharedRulesChange {
     }
 
     private static boolean uses(Node json, Set<String> rules) {
-        return !Collections.disjoint(StoredFlags.references(json), rules);
+        return !Collections.disjoint(SharedRules.references(json), rules);
     }
 }

@@ -3,22 +3,21 @@ package io.concord.cli.flags;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.JsonValues;
 import io.concord.cli.remote.RemoteAnswer;
+import io.concord.core.flags.Budget;
+import io.concord.core.flags.Document;
+import io.concord.core.flags.FlagSet;
+import io.concord.core.flags.Node;
+import io.concord.core.flags.SharedRules;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
-import io.concord.openfeature.evaluator.Document;
-import io.concord.openfeature.evaluator.FlagSet;
-import io.concord.openfeature.evaluator.Node;
-import io.concord.openfeature.evaluator.SharedRules;
 import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** The entries below the prefix of some flags. Their keys are given without the prefix. */
@@ -42,22 +41,11 @@ record StoredFlags(Function<Request, RemoteAnswer> cluster, String prefix) {
 
     /** Returns the stored shared rules if the JSON refers to any. Otherwise sends no request. */
     SharedRules sharedRulesFor(Node json) {
-        return references(json).isEmpty()
+        return SharedRules.references(json).isEmpty()
                 ? SharedRules.none()
                 : get(SharedRules.KEY)
                         .map(entry -> new SharedRules(entry.document()))
                         .orElseGet(SharedRules::none);
-    }
-
-    /** Returns the names of the shared rules to which the JSON refers directly. */
-    static Set<String> references(Node json) {
-        var names = new HashSet<String>();
-        if (json.members().containsKey(SharedRules.REFERENCE)) {
-            names.add(json.get(SharedRules.REFERENCE).text());
-        }
-        json.members().values().forEach(member -> names.addAll(references(member)));
-        json.elements().forEach(element -> names.addAll(references(element)));
-        return names;
     }
 
     /** Returns all flags as of one revision. */
@@ -92,8 +80,6 @@ record StoredFlags(Function<Request, RemoteAnswer> cluster, String prefix) {
 
     /** Reads the value of an entry as the provider does. */
     static Document document(byte[] value) {
-        return JsonValues.utf8(value)
-                .map(Document::ofJson)
-                .orElseGet(() -> Document.broken(1, "the value is not text in UTF-8"));
+        return Document.ofJson(value, Budget.UNLIMITED);
     }
 }

@@ -1,9 +1,9 @@
 package io.concord.cli.flags;
 
-import io.concord.openfeature.evaluator.Document;
-import io.concord.openfeature.evaluator.Mistake;
-import io.concord.openfeature.evaluator.Node;
-import io.concord.openfeature.evaluator.Numbers;
+import io.concord.core.flags.Document;
+import io.concord.core.flags.Mistake;
+import io.concord.core.flags.Node;
+import io.concord.core.flags.Numbers;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

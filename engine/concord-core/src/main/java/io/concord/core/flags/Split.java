@@ -1,0 +1,151 @@
+package io.concord.core.flags;
+
+import io.concord.core.flags.RefusedChangeException.Cause;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A rule that only divides the users among variants by fixed weights: a {@code fractional}. The hash of a user is a point on a line,
+ * and each share is a section of it. So users keep their variant as long as its sections only grow.
+ *
+ * @param bucketing the rule that identifies the user; empty for the targeting key
+ */
+public record Split(Optional<Node> bucketing, List<Share> shares) {
+    private static final String OPERATION = "fractional";
+    private static final int ALL_PERCENT = 100;
+
+    public record Share(String variant, long weight) {}
+
+    /** Returns a split in which no user has the variant yet. */
+    static Split without(String variant, String other) {
+        return new Split(Optional.empty(), List.of(new Share(variant, 0), new Share(other, ALL_PERCENT)));
+    }
+
+    /** Returns empty for other rules, also if a variant or a weight is calculated or invalid. */
+    public static Optional<Split> of(Node targeting) {
+        var arguments = targeting.get(OPERATION).elements();
+        var bucketing = arguments.stream().findFirst().filter(first -> !first.isList());
+        var shares = new ArrayList<Share>();
+        for (var share : arguments.subList(bucketing.isPresent() ? 1 : 0, arguments.size())) {
+            var parts = share.elements();
+            var weight = parts.size() == 2 && parts.get(1).value() instanceof BigDecimal number
+                    ? Numbers.asInteger(number)
+                    : null;
+            if ((weight == null && parts.size() != 1)
+                    || parts.get(0).isObject()
+                    || parts.get(0).value() == null) {
+                return Optional.empty();
+            }
+            shares.add(new Share(parts.get(0).text(), weight == null ? 1 : Math.max(0, weight)));
+        }
+        return Optional.of(new Split(bucketing, shares))
+                .filter(split -> targeting.members().size() == 1 && split.sum() > 0);
+    }
+
+    /** Returns the variants in the order of their shares. */
+    List<String> variants() {
+        return shares.stream().map(Share::variant).distinct().toList();
+    }
+
+    /**
+     * Returns a split in which a percentage of the users has the variant, and the rest has the other one. If the percentage rises, no
+     * user loses the variant. If it falls, no user gains it.
+     */
+    Split with(String variant, int percent, String other) {
+        // In these units, both the old sections and one percent are whole numbers.
+        var sections = new ArrayList<Share>();
+        shares.forEach(share ->
+                add(sections, share.variant().equals(variant) ? variant : other, share.weight() * ALL_PERCENT));
+        if (!variants().contains(variant)) {
+            sections.add(0, new Share(variant, 0));
+        }
+        if (sections.size() == 1) {
+            sections.add(new Share(other, 0));
+        }
+        long missing = percent * sum() - weightOf(variant) * ALL_PERCENT;
+        grow(sections, missing > 0 ? variant : other, Math.abs(missing));
+        // The sum becomes 100 if that is exact.
+        var unit = sections.stream()
+                .map(share -> BigInteger.valueOf(share.weight()))
+                .reduce(BigInteger.valueOf(sum()), BigInteger::gcd);
+        var changed = new Split(
+                bucketing,
+                sections.stream()
+                        .map(share -> new Share(share.variant(), share.weight() / unit.longValue()))
+                        .toList());
+        if (changed.sum() > Integer.MAX_VALUE) {
+            throw new RefusedChangeException(
+                    Cause.LARGE_WEIGHTS,
+                    "the weights of the flag are too large to keep each user's variant at " + percent + " %");
+        }
+        return changed;
+    }
+
+    /** Appends a section, or extends the last one. So the two variants alternate. */
+    private static void add(List<Share> sections, String variant, long weight) {
+        int last = sections.size() - 1;
+        boolean isSame = last >= 0 && sections.get(last).variant().equals(variant);
+        sections.add(new Share(variant, weight + (isSame ? sections.remove(last).weight() : 0)));
+    }
+
+    /** Moves the borders between alternating sections, so that those of the variant gain this weight. */
+    private static void grow(List<Share> sections, String variant, long weight) {
+        long left = weight;
+        for (int i = 0; i < sections.size(); i++) {
+            var giver = sections.get(i);
+            if (!giver.variant().equals(variant)) {
+                long moved = Math.min(left, giver.weight());
+                int neighbour = i == 0 ? 1 : i - 1;
+                sections.set(i, new Share(giver.variant(), giver.weight() - moved));
+                sections.set(
+                        neighbour, new Share(variant, sections.get(neighbour).weight() + moved));
+                left -= moved;
+            }
+        }
+    }
+
+    private long sum() {
+        return shares.stream().mapToLong(Share::weight).sum();
+    }
+
+    private long weightOf(String variant) {
+        return shares.stream()
+                .filter(share -> share.variant().equals(variant))
+                .mapToLong(Share::weight)
+                .sum();
+    }
+
+    Node json() {
+        var arguments = new ArrayList<Node>();
+        bucketing.ifPresent(arguments::add);
+        shares.forEach(share -> arguments.add(new Node(
+                List.of(new Node(share.variant(), 1), new Node(BigDecimal.valueOf(share.weight()), 1)), 1)));
+        return new Node(Map.of(OPERATION, new Node(arguments, 1)), 1);
+    }
+
+    /** Returns the percentage of each variant with five digits at most, in the order of the shares. */
+    public Map<String, BigDecimal> percentages() {
+        var percentages = new LinkedHashMap<String, BigDecimal>();
+        shares.forEach(share ->
+                percentages.merge(share.variant(), BigDecimal.valueOf(share.weight() * ALL_PERCENT), BigDecimal::add));
+        var sum = BigDecimal.valueOf(sum());
+        percentages.replaceAll((variant, weight) -> new BigDecimal(
+                weight.divide(sum, new MathContext(5)).stripTrailingZeros().toPlainString()));
+        return percentages;
+    }
+
+    /** Returns the percentages for people. */
+    @Override
+    public String toString() {
+        return percentages().entrySet().stream()
+                .map(share -> share.getKey() + " " + share.getValue().toPlainString() + " %")
+                .collect(Collectors.joining(", "));
+    }
+}
