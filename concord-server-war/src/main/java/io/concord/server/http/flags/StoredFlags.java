@@ -1,0 +1,97 @@
+package io.concord.server.http.flags;
+
+import io.concord.core.access.Permission;
+import io.concord.core.access.Verb;
+import io.concord.core.flags.Budget;
+import io.concord.core.flags.Document;
+import io.concord.core.flags.Flag;
+import io.concord.core.flags.SharedRules;
+import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Escaped;
+import io.concord.core.model.Key;
+import io.concord.core.model.Namespace;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.state.KeyspaceView;
+import io.concord.server.service.AccessControl;
+import io.concord.server.service.Caller;
+import io.concord.server.service.RequestFailure;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The flags below a prefix, as one request sees them. All of its work draws on one {@link Budget}. */
+final class StoredFlags {
+    private final KeyspaceView view;
+    private final String prefix;
+    private final AccessControl access;
+    private final Caller caller;
+    private final Budget budget = Budget.ofRequest();
+    private @Nullable SharedRules shared;
+
+    StoredFlags(KeyspaceView view, String prefix, AccessControl access, Caller caller) {
+        this.view = view;
+        this.prefix = prefix;
+        this.access = access;
+        this.caller = caller;
+    }
+
+    KeyspaceView view() {
+        return view;
+    }
+
+    String nameOf(Entry entry) {
+        return entry.key().text().substring(prefix.length());
+    }
+
+    Optional<Entry> find(String name) {
+        return view.get(at(name));
+    }
+
+    Entry entry(String name) {
+        return find(name)
+                .orElseThrow(() -> new RequestFailure(
+                        ErrorCode.NOT_FOUND,
+                        "there is no flag '" + Escaped.text(name) + "' below '" + Escaped.text(prefix) + "'"));
+    }
+
+    Document read(Entry entry) {
+        return Document.ofJson(entry.value().toByteArray(), budget);
+    }
+
+    Document read(String text) {
+        return Document.ofJson(text, budget);
+    }
+
+    /** Returns false if the flag refers to shared rules, and the caller may not read them. */
+    boolean mayCompile(Document flag) {
+        return !needsSharedRules(flag) || access.allows(caller, view.rules(), readingSharedRules());
+    }
+
+    /** Fails as {@code forbidden} unless the caller {@linkplain #mayCompile may}. */
+    Flag compile(String name, Document flag) {
+        return new Flag(name, flag, needsSharedRules(flag) ? sharedRules() : SharedRules.none(budget));
+    }
+
+    private static boolean needsSharedRules(Document flag) {
+        return !SharedRules.references(flag.root().get(Flag.TARGETING)).isEmpty();
+    }
+
+    private SharedRules sharedRules() {
+        if (shared == null) {
+            access.require(caller, view.rules(), readingSharedRules());
+            shared = find(SharedRules.KEY)
+                    .map(entry -> new SharedRules(read(entry), budget))
+                    .orElseGet(() -> SharedRules.none(budget));
+        }
+        return shared;
+    }
+
+    private List<Permission> readingSharedRules() {
+        return List.of(Permission.of(Verb.READ, at(SharedRules.KEY)));
+    }
+
+    private EntryName at(String name) {
+        return new EntryName(Namespace.DEFAULT, new Key(prefix + name));
+    }
+}

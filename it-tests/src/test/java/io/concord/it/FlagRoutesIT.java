@@ -1,0 +1,202 @@
+package io.concord.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.cli.dev.keys.TokenGroup;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the routes below {@code /v1/flags}. The JSON has single quotes. */
+@OnBothHosts
+class FlagRoutesIT {
+    private static final String SWITCH = "{'variants': {'on': true, 'off': false}, 'defaultVariant': 'off'";
+
+    private final String prefix = "flags-" + UUID.randomUUID() + "/";
+    private final Client reader;
+    private final Client writer;
+    private final Host host;
+
+    FlagRoutesIT(Host host) {
+        this.host = host;
+        reader = host.client("n2", TokenGroup.READER);
+        writer = host.client("n1", TokenGroup.WRITER);
+    }
+
+    private static String quoted(String json) {
+        return json.replace('\'', '"');
+    }
+
+    private long put(String name, String json) throws IOException {
+        return Client.revision(writer.put(prefix + name, quoted(json)));
+    }
+
+    private JsonObject get(String route, String query) throws IOException {
+        var answer = reader.send("GET", "/v1/flags" + route + "?prefix=" + prefix + query, null);
+        assertThat(answer.statusCode()).as(Client.text(answer)).isEqualTo(200);
+        return Client.json(answer);
+    }
+
+    private HttpResponse<byte[]> post(String route, String flag, String body) throws IOException {
+        return reader.sendJson("POST", "/v1/flags/" + route + "?prefix=" + prefix + "&flag=" + flag, quoted(body));
+    }
+
+    /** Returns name and state of the flags on all pages. */
+    private List<String> listed(String query) throws IOException {
+        var flags = new ArrayList<String>();
+        for (var after = ""; ; ) {
+            var page = get("", query + after);
+            page.getJsonArray("flags")
+                    .getValuesAs(JsonObject.class)
+                    .forEach(flag -> flags.add(flag.getString("name") + " " + flag.getString("state")));
+            if (!page.containsKey("cursor")) {
+                return flags;
+            }
+            after = "&cursor=" + page.getString("cursor");
+        }
+    }
+
+    @Test
+    void a_list_describes_each_flag() throws IOException {
+        long revision = put("a", SWITCH + ", 'targeting': {'fractional': [['on', 1], ['off', 199]]},\n'stat': 1}");
+
+        var flag = get("", "").getJsonArray("flags").getJsonObject(0);
+
+        assertThat(flag).isEqualTo(Client.json(quoted("""
+                {'name': 'a', 'revision': %d, 'state': 'ENABLED', 'defaultVariant': 'off', 'hasOwnRules': false,
+                 'variants': [{'name': 'on', 'value': 'true'}, {'name': 'off', 'value': 'false'}],
+                 'split': [{'variant': 'on', 'percent': 0.5}, {'variant': 'off', 'percent': 99.5}],
+                 'mistakes': [{'line': 2, 'message': 'unknown member `stat`; did you mean `state`?', 'fatal': false}]}""".formatted(revision)).replace('`', '\'')));
+    }
+
+    @Test
+    void pages_have_each_flag_once_also_around_one_that_is_too_deep() throws IOException {
+        put("$evaluators", "{}");
+        put("a", SWITCH + "}");
+        put("deep", "[".repeat(500) + "]".repeat(500));
+        put("shop/Cart", SWITCH + ", 'state': 'DISABLED'}");
+        put("shop/typo", "{");
+
+        var all = List.of("a ENABLED", "deep UNCHECKED", "shop/Cart DISABLED", "shop/typo INVALID");
+        assertThat(listed("")).isEqualTo(all);
+        assertThat(listed("&limit=1")).isEqualTo(all);
+        assertThat(listed("&below=shop/")).isEqualTo(all.subList(2, 4));
+        assertThat(listed("&search=cART")).containsExactly("shop/Cart DISABLED");
+        assertThat(get("/definition", "&flag=deep").getString("text")).startsWith("[[");
+    }
+
+    @Test
+    void an_evaluation_uses_shared_rules_and_exact_numbers() throws IOException {
+        put("$evaluators", "{'vip': {'==': [{'var': 'id'}, 9007199254740993]}}");
+        put(
+                "a",
+                "{'variants': {'high': 9007199254740995, 'low': 1}, 'defaultVariant': 'low',"
+                        + " 'targeting': {'if': [{'$ref': 'vip'}, 'high']}}");
+
+        var vip = Client.json(post("evaluate", "a", "{'id': 9007199254740993}"));
+        var neighbour = Client.json(post("evaluate", "a", "{'id': 9007199254740992}"));
+
+        assertThat(vip)
+                .isEqualTo(Client.json(quoted(
+                        "{'name': 'a', 'reason': 'TARGETING_MATCH', 'variant': 'high', 'value': '9007199254740995'}")));
+        assertThat(neighbour.getString("reason")).isEqualTo("DEFAULT");
+    }
+
+    @Test
+    void a_preview_changes_only_what_it_must_and_stores_nothing() throws IOException {
+        var text =
+                SWITCH + ",\r\n\t'x': 1.50e30, // kept\r\n\t'targeting': {'fractional': [['on', %d],['off',%d]]} }\r\n";
+        long revision = put("a", text.formatted(10, 90));
+
+        var preview = Client.json(post("preview", "a", "{'variant': 'on', 'percent': 25}"));
+
+        assertThat(preview.getString("text")).isEqualTo(quoted(text.formatted(25, 75)));
+        assertThat(preview.getJsonNumber("revision").longValue()).isEqualTo(revision);
+        assertThat(get("/definition", "&flag=a").getString("text")).isEqualTo(quoted(text.formatted(10, 90)));
+    }
+
+    @Test
+    void a_draft_is_checked_without_a_stored_flag() throws IOException {
+        var draft = Json.createObjectBuilder().add("text", quoted(SWITCH + ", 'targeting': {'$ref': 'staff'}}"));
+
+        var preview = Client.json(post("preview", "new", draft.build().toString()));
+
+        assertThat(preview.getString("state")).isEqualTo("INVALID");
+        assertThat(preview.getJsonArray("mistakes").toString()).contains("unknown shared rule 'staff'");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            preview  | a       | {'variant': 'on'}                 | 400 | has rules of its own
+            preview  | a       | {'variant': 'on', 'percent': 101} | 400 | between 0 and 100
+            preview  | a       | {'percent': 1}                    | 400 | needs a 'variant'
+            preview  | a       | {'state': 'off'}                  | 400 | ENABLED or DISABLED
+            preview  | a       | {'text': '[]', 'variant': 'on'}   | 400 | not a JSON object
+            preview  | missing | {}                                | 404 | there is no flag 'missing'
+            evaluate | ``      | {}                                | 400 | the name of a flag
+            evaluate | a       | {'targetingKey': 7}               | 400 | put it in quotes
+            evaluate | a       | {'n': 1e999999}                   | 400 | too large
+            evaluate | a       | {}                                | 413 | exceeds the limit
+            """)
+    void a_refusal_names_its_cause(String route, String flag, String body, int status, String cause)
+            throws IOException {
+        var doubled = "{'cat': [{'var': 'accumulator'}, {'var': 'accumulator'}]}";
+        put("a", SWITCH + ", 'targeting': {'reduce': [[" + "1,".repeat(64) + "1], " + doubled + ", 'a']}}");
+
+        var answer = post(route, flag, body);
+
+        assertThat(answer.statusCode()).isEqualTo(status);
+        assertThat(Client.json(answer).getString("detail")).contains(cause);
+    }
+
+    @Test
+    void a_caller_needs_read_on_the_flags_and_on_the_shared_rules_that_they_use() throws IOException {
+        put("$evaluators", "{'hidden': true}");
+        put("other", SWITCH + "}");
+        put("shop/a", SWITCH + "}");
+        put("shop/b", SWITCH + ", 'targeting': {'$ref': 'typo'}}");
+        var admin = host.client("n1", TokenGroup.ADMIN);
+        var bob = new Client(host.endpoint("n1"), host.token("bob", TokenGroup.READER, Duration.ofHours(1)));
+        var rule = "{'subjects': ['bob'], 'grants': [{'namespace': 'default', 'key': '@shop/**', 'verbs': ['read']}]}";
+        admin.sendJson("PUT", "/v1/rules/flag-routes", quoted(rule).replace("@", prefix));
+        try {
+            var own = Client.text(bob.send("GET", "/v1/flags?below=shop/&prefix=" + prefix, null));
+
+            assertThat(own).contains("ENABLED", "UNCHECKED").doesNotContain("hidden");
+            assertThat(bob.send("GET", "/v1/flags?prefix=" + prefix, null).statusCode())
+                    .isEqualTo(403);
+            assertThat(bob.send("GET", "/v1/flags/definition?flag=other&prefix=" + prefix, null)
+                            .statusCode())
+                    .isEqualTo(403);
+            for (var route : List.of("evaluate", "preview")) {
+                var target = "/v1/flags/" + route + "?prefix=" + prefix + "&flag=";
+                assertThat(bob.sendJson("POST", target + "shop/a", "{}").statusCode())
+                        .isEqualTo(200);
+                assertThat(bob.sendJson("POST", target + "shop/b", "{}").statusCode())
+                        .isEqualTo(403);
+                assertThat(bob.sendJson("POST", target + "other", "{}").statusCode())
+                        .isEqualTo(403);
+            }
+        } finally {
+            admin.send("DELETE", "/v1/rules/flag-routes", null);
+        }
+    }
+
+    @Test
+    void the_deepest_context_is_refused() throws IOException {
+        put("a", SWITCH + "}");
+
+        var answer = post("evaluate", "a", "{'a': " + "[".repeat(990) + "]".repeat(990) + "}");
+
+        assertThat(answer.statusCode()).isEqualTo(413);
+        assertThat(Client.text(answer)).contains("more than 100 levels");
+    }
+}
