@@ -1,0 +1,112 @@
+import type { Page } from "@playwright/test";
+import { expect, expectAccessible, test } from "./support/fixtures";
+
+const OFF = '{"variants": {"on": true, "off": false}, "defaultVariant": "off"}';
+const PRICE = `{
+  "variants": {"old": 10, "new": 9007199254740995},
+  "defaultVariant": "old",
+  "targeting": {"if": [{"==": [{"var": "id"}, 9007199254740993]}, "new"]}
+}`;
+
+async function save(page: Page, reason = "") {
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("Reason").fill(reason);
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await expect(dialog).toBeHidden();
+}
+
+test("a switch and a percentage change only their own characters", async ({ page, store, logIn }) => {
+    const text = (standard: string, rules = "") =>
+        `{\r\n\t"id": 12345678901234567890.10, // kept\r\n\t"variants": {"on": true, "off": false},\r\n\t"defaultVariant":  "${standard}"${rules}\r\n}\r\n`;
+    await store.put("flags/checkout", text("off"), { type: "text/x-flag", tag: ["shop"] });
+    await logIn(page, "#/flags");
+    await expect(page.getByRole("switch", { name: "checkout: Off" })).not.toBeChecked();
+    await expectAccessible(page);
+
+    await page.getByRole("switch").press("Space");
+    await save(page, "Launch");
+    await expect(page.getByRole("switch", { name: "checkout: On" })).toBeChecked();
+    await expect(page.getByRole("switch")).toBeFocused();
+    expect(await store.text("flags/checkout")).toBe(text("on"));
+
+    await page.getByRole("spinbutton").fill("25");
+    await page.getByRole("spinbutton").press("Enter");
+    await save(page);
+    await expect(page.getByRole("cell", { name: "on 25 %, off 75 %" })).toBeVisible();
+    expect(await store.text("flags/checkout")).toBe(
+        text("off", ',\r\n\t"targeting": {"fractional": [["on", 25], ["off", 75]]}'),
+    );
+    expect(await store.request("GET", "/v1/history", { query: { key: "flags/checkout" } })).toMatchObject({
+        versions: [{ entry: { contentType: "text/x-flag", tags: ["shop"] } }, { reason: "Launch" }, {}],
+    });
+});
+
+test("a switch does not overwrite a change that came in between", async ({ page, store, logIn }) => {
+    await store.put("flags/checkout", OFF);
+    await logIn(page, "#/flags");
+    await page.getByRole("switch").click();
+    await expect(page.getByRole("dialog")).toContainText("All users will get on");
+
+    await store.put("flags/checkout", PRICE);
+    await page.getByRole("button", { name: "Save" }).click();
+
+    await expect(page.getByRole("dialog")).toContainText("Nothing was saved");
+    expect(await store.text("flags/checkout")).toBe(PRICE);
+});
+
+test("a flag with rules is evaluated exactly, and keeps them when it is disabled", async ({ page, store, logIn }) => {
+    await store.put("flags/price", PRICE);
+    await logIn(page, "#/flags?flag=price");
+    await expect(page.getByText("If id is 9007199254740993 then new")).toBeVisible();
+
+    await page.getByLabel("Context").fill('{"id": 9007199254740993}');
+    await page.getByRole("button", { name: "Evaluate" }).click();
+    await expect(page.getByLabel("Result")).toContainText("9007199254740995");
+    expect(decodeURIComponent(page.url())).toContain('context={"id": 9007199254740993}');
+    await expectAccessible(page);
+
+    await page.getByRole("switch", { name: "price: Enabled" }).click();
+    await expect(page.getByRole("dialog")).toContainText("Disabled is not the same as off");
+    await save(page);
+    await expect(page.getByLabel("Result")).toContainText("The flag is disabled");
+    expect(await store.text("flags/price")).toBe(PRICE.replace(/\n}$/, ',\n  "state": "DISABLED"\n}'));
+});
+
+test("a new flag is checked while it is typed, and its name stays text", async ({ page, store, logIn }) => {
+    const name = "<img src=x onerror=alert(1)>";
+    await logIn(page, "#/flags");
+    await expect(page.getByText("There are no flags below flags/")).toBeVisible();
+    await page.getByRole("link", { name: "New flag" }).click();
+    await page.getByLabel("Name").fill(name);
+
+    await page.getByRole("textbox", { name: "Definition" }).fill(OFF.replace('"off"}', '"of"}'));
+    await expect(page.getByRole("alert")).toContainText("unknown default variant 'of'; did you mean 'off'?");
+    await page.getByRole("textbox", { name: "Definition" }).fill(OFF);
+    await expect(page.getByRole("alert")).toBeHidden();
+    await page.getByRole("button", { name: "Review and save" }).click();
+    await save(page);
+
+    await expect(page.getByRole("heading", { name })).toBeVisible();
+    expect(await store.text(`flags/${name}`)).toBe(OFF);
+});
+
+test("a user sees its own flags, and controls only for those that it may change", async ({ page, store, logIn }) => {
+    for (const name of ["shop/cart", "shop/search", "banner", "billing"]) await store.put(`flags/${name}`, OFF);
+    const { token } = await store.createToken({
+        grants: [
+            { namespace: "default", key: "flags/shop/**", verbs: ["read"] },
+            { namespace: "default", key: "flags/banner", verbs: ["read", "write"] },
+        ],
+    });
+
+    await logIn(page, "#/flags", token);
+
+    await expect(page.getByRole("rowheader")).toHaveText(["banner", "shop/cart", "shop/search"]);
+    await expect(page.getByRole("switch")).toHaveAccessibleName("banner: Off");
+    await expect(page.getByRole("link", { name: "New flag" })).toBeHidden();
+    await page.getByRole("searchbox").fill("CART");
+    await expect(page.getByRole("rowheader")).toHaveText(["shop/cart"]);
+    await page.getByRole("link", { name: "shop/cart" }).click();
+    await expect(page.getByText("All users get off")).toBeVisible();
+    await expect(page.getByRole("main").getByRole("button")).toHaveText(["Evaluate"]);
+});

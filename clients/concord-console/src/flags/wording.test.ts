@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { outcomeOf } from "./wording";
+
+test.each([
+    ['{"==": [{"var": "id"}, 9007199254740993]}', "id is 9007199254740993"],
+    [
+        '{"and": [{"$ref": "staff"}, {"or": [{"var": "a"}, {"!": {"in": [{"var": "c"}, ["DE", "FR"]]}}]}]}',
+        'shared rule “staff” and (a or not (c is in ["DE", "FR"]))',
+    ],
+    ['{"<=": [18, {"+": [{"var": "age"}, 1]}, 30]}', "18 ≤ (age + 1) ≤ 30"],
+    ['{"constructor": [1, 2, 3, 4, 5, 6, 7, 8, 9]}', "constructor(1, 2, 3, 4, 5, 6, 7, 8 and 1 more)"],
+])("the condition %s is put in words", (condition, words) => {
+    expect(outcomeOf(`{"if": [${condition}, "on"]}`)).toEqual({
+        kind: "cases",
+        cases: [{ condition: words, then: { kind: "variant", name: "on" } }],
+        otherwise: { kind: "default" },
+    });
+});
+
+test("weights are percentages only if they add up to 100", () => {
+    expect(outcomeOf('{"fractional": [{"var": "org"}, ["a", 5], ["b"]]}')).toMatchObject({
+        by: "org",
+        shares: [{ weight: "5 in 6" }, { weight: "1 in 6" }],
+    });
+});
