@@ -19,7 +19,7 @@
   </properties>
 
   <dependencies>
-    <!-- Reads and checks audit logs with the code that writes them. -->
+    <!-- Reads and checks audit logs with the code that writes them, and evaluates flags as the provider does. -->
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-core</artifactId>
@@ -40,17 +40,6 @@
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-client</artifactId>
-    </dependency>
-    <!-- 'concord flag' checks and evaluates flags with the code of the provider, which does not need the SDK for that. -->
-    <dependency>
-      <groupId>io.concord</groupId>
-      <artifactId>concord-openfeature</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>dev.openfeature</groupId>
-          <artifactId>sdk</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- Reads flags in YAML, and imports and exports it. -->
     <dependency>

@@ -1,4 +1,4 @@
-import { Database, FolderTree, Gauge, History, Lock, type LucideIcon, ShieldCheck } from "lucide-preact";
+import { Database, FolderTree, Gauge, History, Lock, type LucideIcon, ShieldCheck, ToggleRight } from "lucide-preact";
 import type { ComponentType } from "preact";
 import { AccessView } from "../access/AccessView";
 import { CachesView } from "../caches/CachesView";
@@ -6,6 +6,7 @@ import { readableCaches } from "../caches/namespaces";
 import { CoordinationView } from "../coordination/CoordinationView";
 import { tabsFor } from "../coordination/kinds";
 import { EntriesView } from "../entries/EntriesView";
+import { FlagsView } from "../flags/FlagsView";
 import { HistoryView } from "../history/HistoryView";
 import { OverviewView } from "../overview/OverviewView";
 import type { Permissions } from "../session/permissions";
@@ -27,6 +28,13 @@ export const views: View[] = [
     { id: "overview", title: "Overview", Icon: Gauge, Page: OverviewView, isOffered: readsEverything },
     { id: "entries", title: "Entries", Icon: FolderTree, Page: EntriesView, isOffered: readsAnything },
     { id: "history", title: "History", Icon: History, Page: HistoryView, isOffered: readsAnything },
+    {
+        id: "flags",
+        title: "Flags",
+        Icon: ToggleRight,
+        Page: FlagsView,
+        isOffered: (user) => user.readable("default").length > 0,
+    },
     {
         id: "coordination",
         title: "Coordination",

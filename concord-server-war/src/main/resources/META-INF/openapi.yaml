@@ -55,6 +55,10 @@ tags:
     description: |-
       Earlier versions of entries, and undo. docs/history.md describes them. The keys are in the query, because a key can end
       in any text.
+  - name: flags
+    description: |-
+      Feature flags, with the answers that applications get. docs/feature-flags.md describes them. These operations change
+      nothing: write a flag like any other entry.
   - name: batch
     description: Many operations in one request, for client libraries. docs/batch-format.md describes the binary format.
   - name: watch
@@ -2111,6 +2115,102 @@ paths:
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
         '504': { $ref: '#/components/responses/Timeout' }
+  /v1/flags:
+    get:
+      operationId: listFlags
+      tags: [flags]
+      summary: Lists feature flags in the order of their names
+      x-concord-role: concord-reader
+      description: Needs `read` on all keys that begin with `prefix` and `below`.
+      parameters:
+        - $ref: '#/components/parameters/flagPrefix'
+        - $ref: '#/components/parameters/flagsBelow'
+        - $ref: '#/components/parameters/flagSearch'
+        - $ref: '#/components/parameters/flagLimit'
+        - $ref: '#/components/parameters/flagCursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200': { $ref: '#/components/responses/Flags' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/flags/definition:
+    get:
+      operationId: getFlag
+      tags: [flags]
+      summary: Describes a feature flag, with its rules and its text
+      x-concord-role: concord-reader
+      parameters:
+        - $ref: '#/components/parameters/flag'
+        - $ref: '#/components/parameters/flagPrefix'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200': { $ref: '#/components/responses/Flag' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoFlag' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/flags/evaluate:
+    post:
+      operationId: evaluateFlag
+      tags: [flags]
+      summary: Returns the variant that an application gets for an evaluation context
+      x-concord-role: concord-reader
+      description: |-
+        Needs `read` on the flag, and on the shared rules if it refers to any. The context has at most 64 KiB. The answer is 413
+        if the flag or the context is too complex for the server.
+      parameters:
+        - $ref: '#/components/parameters/flag'
+        - $ref: '#/components/parameters/flagPrefix'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      requestBody: { $ref: '#/components/requestBodies/FlagContext' }
+      responses:
+        '200': { $ref: '#/components/responses/FlagEvaluation' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoFlag' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/flags/preview:
+    post:
+      operationId: previewFlag
+      tags: [flags]
+      summary: Returns the text of a feature flag after a change, or checks a draft
+      x-concord-role: concord-reader
+      description: |-
+        Stores nothing. Only the characters that must change differ from the old text. To make the change, put `text` with
+        `revision` in `If-Match`. A flag with rules of its own refuses `variant`. Permissions and limits are those of an
+        evaluation, but the body may have 2 MiB.
+      parameters:
+        - $ref: '#/components/parameters/flag'
+        - $ref: '#/components/parameters/flagPrefix'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/timeout'
+      requestBody: { $ref: '#/components/requestBodies/FlagChange' }
+      responses:
+        '200': { $ref: '#/components/responses/Flag' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoFlag' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
   /v1/diff:
     get:
       operationId: listDifferences
@@ -2931,6 +3031,43 @@ components:
         history does not reach that far. Not allowed for a range.
       schema: { $ref: '#/components/schemas/Count' }
       example: 1
+    flag:
+      name: flag
+      in: query
+      required: true
+      description: Name of the flag, which is its key without the prefix
+      schema: { type: string, minLength: 1 }
+      example: new-checkout
+    flagPrefix:
+      name: prefix
+      in: query
+      description: Prefix from which the application's provider reads flags
+      schema: { type: string, minLength: 1, default: flags/ }
+      example: flags/
+    flagsBelow:
+      name: below
+      in: query
+      description: Lists only the flags whose names begin with this text.
+      schema: { type: string }
+      example: new-
+    flagSearch:
+      name: search
+      in: query
+      description: Lists only the flags whose names contain this text, ignoring case.
+      schema: { type: string }
+      example: checkout
+    flagLimit:
+      name: limit
+      in: query
+      description: Maximum number of flags on a page. A page can have fewer; only the last one has no `cursor`.
+      schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+      example: 10
+    flagCursor:
+      name: cursor
+      in: query
+      description: The `cursor` of the previous page, to get the next one. Each page shows the newest state.
+      schema: { type: string }
+      example: dark-mode
     keyOfHistory:
       name: key
       in: query
@@ -3675,6 +3812,26 @@ components:
                 maxBytes: 1048576
             none:
               value: {}
+    FlagContext:
+      required: true
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/FlagContext' }
+          examples:
+            user:
+              value: { targetingKey: alice, country: DE }
+    FlagChange:
+      required: true
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/FlagChange' }
+          examples:
+            percentage:
+              value: { variant: 'on', percent: 10 }
+            state:
+              value: { state: DISABLED }
+            draft:
+              value: { text: '{"variants": {"old": 10, "new": 9}, "defaultVariant": "old"}' }
     Instance:
       required: true
       content:
@@ -4370,6 +4527,39 @@ components:
       content:
         application/json:
           schema: { $ref: '#/components/schemas/Versions' }
+    Flags:
+      description: A page of flags
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Flags' }
+    Flag:
+      description: The flag
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Flag' }
+    FlagEvaluation:
+      description: The result, also of an evaluation that fails
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/FlagEvaluation' }
+    NoFlag:
+      description: The flag does not exist
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+      content:
+        application/problem+json:
+          schema: { $ref: '#/components/schemas/Problem' }
+          examples:
+            not-found: { $ref: '#/components/examples/not-found' }
     Differences:
       description: A page of differences
       headers:
@@ -5345,6 +5535,86 @@ components:
         kind: { $ref: '#/components/schemas/ChangeKind' }
         before: { $ref: '#/components/schemas/Entry' }
         after: { $ref: '#/components/schemas/Entry' }
+    Flags:
+      type: object
+      additionalProperties: false
+      required: [flags]
+      properties:
+        flags: { type: array, items: { $ref: '#/components/schemas/Flag' } }
+        cursor: { type: string, description: Send it as `cursor` to get the next page. The last page has none. }
+    Flag:
+      type: object
+      additionalProperties: false
+      required: [name, state, variants, hasOwnRules, mistakes]
+      properties:
+        name: { type: string }
+        revision: { type: integer, format: int64, minimum: 0, description: Revision of the entry. A draft has none. }
+        state:
+          type: string
+          enum: [ENABLED, DISABLED, INVALID, UNCHECKED]
+          description: |-
+            `INVALID`: a mistake is fatal. `UNCHECKED`: the flag is too complex for the server, or the caller may not read its
+            shared rules; `mistakes` names the cause.
+        description: { type: string }
+        variants: { type: array, items: { $ref: '#/components/schemas/FlagVariant' } }
+        defaultVariant: { type: string }
+        split:
+          description: The shares of the users, if the rules only divide them by fixed weights
+          type: array
+          items: { $ref: '#/components/schemas/FlagShare' }
+        hasOwnRules:
+          type: boolean
+          description: Whether the rules are more than a split by the targeting key between the default variant and one other
+        mistakes:
+          description: At most 20, the fatal ones first
+          type: array
+          items: { $ref: '#/components/schemas/FlagMistake' }
+        rules: { type: string, description: The member `targeting` as strict JSON. Not in lists. }
+        text: { type: string, description: 'The whole flag. Not in lists, and not for a value that is not UTF-8.' }
+    FlagVariant:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: { type: string }
+        value: { type: string, description: 'The value as JSON, unless that has more than 1,000 characters' }
+    FlagShare:
+      type: object
+      additionalProperties: false
+      required: [variant, percent]
+      properties:
+        variant: { type: string }
+        percent: { type: number, minimum: 0, maximum: 100, description: Rounded to five digits }
+    FlagMistake:
+      type: object
+      additionalProperties: false
+      required: [line, message, fatal]
+      properties:
+        line: { type: integer, minimum: 1 }
+        message: { type: string }
+        fatal: { type: boolean, description: Whether the flag cannot be evaluated at all }
+    FlagContext:
+      description: The attributes of a user. `targetingKey` is a text that identifies the user. Long numbers stay exact.
+      type: object
+      additionalProperties: true
+    FlagChange:
+      type: object
+      additionalProperties: false
+      properties:
+        text: { type: string, description: A draft that takes the place of the stored flag }
+        state: { type: string, enum: [ENABLED, DISABLED] }
+        variant: { type: string, description: 'The variant for all users, or for `percent` of them' }
+        percent: { type: integer, minimum: 0, maximum: 100, description: Users keep the variant when its percentage rises. }
+    FlagEvaluation:
+      type: object
+      additionalProperties: false
+      required: [name, reason]
+      properties:
+        name: { type: string }
+        reason: { type: string, enum: [STATIC, DEFAULT, TARGETING_MATCH, DISABLED, ERROR] }
+        variant: { type: string, description: Missing if the application gets the default value that it passes }
+        value: { type: string, description: The value of the variant as JSON }
+        error: { type: string }
     Differences:
       type: object
       additionalProperties: false

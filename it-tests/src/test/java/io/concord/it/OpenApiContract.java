@@ -63,6 +63,11 @@ abstract class OpenApiContract {
 
     private void drive(OpenApiOperation operation) throws IOException {
         tokens.clear();
+        if (operation.path().startsWith("/v1/flags/")) {
+            // Earlier examples delete all entries.
+            new Client(endpoint(), token(TokenGroup.WRITER))
+                    .put("flags/new-checkout", "{\"variants\": {\"on\": true, \"off\": false}}");
+        }
         var requests = OpenApiRequest.of(operation, links.to(operation));
         var answers = new OpenApiAnswers(operation);
 

@@ -99,6 +99,18 @@ class ArchitectureTest {
                 .check(CORE);
     }
 
+    /** The jar of the OpenFeature provider has the flags, and that of the client has the format package. */
+    @Test
+    void the_flags_package_depends_only_on_format() {
+        classes()
+                .that()
+                .resideInAPackage("..core.flags..")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage("java..", "org.jspecify..", "..core.flags..", "..core.format..")
+                .check(CORE);
+    }
+
     @Test
     void the_core_reads_no_clock() {
         noClasses().should().callMethod(System.class, "currentTimeMillis").check(CORE);

@@ -58,8 +58,7 @@ final class JavaApi {
             "io.concord.jcache.processor",
             "io.concord.settings",
             "io.concord.spi",
-            "io.concord.transport",
-            "io.concord.openfeature.evaluator");
+            "io.concord.transport");
 
     /** Interfaces that users call but do not implement. They may get new methods. */
     private static final Set<String> IMPLEMENTED_HERE = Set.of(

@@ -116,5 +116,11 @@ public final class QueryParameters {
     /** {@code true}: returns only the instances of a service that renew their registration. */
     public static final String HEALTHY = "healthy";
 
+    /** The name of a feature flag: its key without the prefix. */
+    public static final String FLAG = "flag";
+
+    /** Lists only the feature flags whose names begin with this text. */
+    public static final String BELOW = "below";
+
     private QueryParameters() {}
 }

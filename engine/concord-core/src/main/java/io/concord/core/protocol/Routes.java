@@ -36,6 +36,9 @@ public final class Routes {
     public static final String COPY = "/v1/copy";
     public static final String MOVE = "/v1/move";
 
+    /** The feature flags. These routes take the name of a flag in the query, because it may contain slashes. */
+    public static final String FLAGS = "/v1/flags";
+
     /** All leases; one lease is {@code /v1/leases/{id}}. */
     public static final String LEASES = "/v1/leases";
 

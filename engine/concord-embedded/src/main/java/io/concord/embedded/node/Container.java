@@ -6,6 +6,7 @@ import io.concord.server.http.admission.WireGate;
 import io.concord.server.http.batch.BatchEndpoint;
 import io.concord.server.http.batch.ConnectionEndpoint;
 import io.concord.server.http.console.ConsoleEndpoint;
+import io.concord.server.http.flags.FlagThread;
 import io.concord.server.http.requests.CountedRequests;
 import io.concord.server.http.requests.StreamThreads;
 import io.concord.server.http.watches.WatchEndpoint;
@@ -49,12 +50,13 @@ final class Container implements AutoCloseable {
 
     private final StandardServer server = new StandardServer();
     private final StreamThreads streams = new StreamThreads();
+    private final FlagThread flags = new FlagThread();
     private final LoopbackConnector connector;
     private final ResteasyDeployment resources;
 
     Container(Node node) {
         var meter = new CountedRequests(node.service(Traffic.class).orElseThrow());
-        var injector = new Injector(node, List.of(streams, meter));
+        var injector = new Injector(node, List.of(streams, flags, meter));
         connector = new LoopbackConnector(injector.get(NodeConfig.class).https());
         resources = Resources.deploy(injector);
         var context = new BareContext();
@@ -92,6 +94,7 @@ final class Container implements AutoCloseable {
         } finally {
             resources.stop();
             streams.stop();
+            flags.stop();
         }
     }
 

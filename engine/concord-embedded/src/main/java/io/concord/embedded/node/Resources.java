@@ -18,6 +18,7 @@ import io.concord.server.http.entries.RequestResource;
 import io.concord.server.http.entries.TagResource;
 import io.concord.server.http.entries.TransactionResource;
 import io.concord.server.http.entries.ValueResource;
+import io.concord.server.http.flags.FlagResource;
 import io.concord.server.http.history.CopyResource;
 import io.concord.server.http.history.DiffResource;
 import io.concord.server.http.history.HistoryResource;
@@ -71,6 +72,7 @@ final class Resources {
             TagResource.class,
             TransactionResource.class,
             ValueResource.class,
+            FlagResource.class,
             CopyResource.class,
             DiffResource.class,
             HistoryResource.class,
