@@ -19,7 +19,7 @@ async function readProvider(): Promise<Provider | undefined> {
 export async function startSession(): Promise<Start> {
     const [provider] = await Promise.all([readProvider().catch(() => undefined), sharedCredentials()]);
     renewAt(provider);
-    // A reload after a logout leaves nothing of the user's data in the page.
+    // The reload after a logout clears the page. The browser asks first if a draft is not saved.
     onCredentials((now) => (now ? void queries.invalidateQueries() : location.reload()));
     const query = new URLSearchParams(location.search);
     try {

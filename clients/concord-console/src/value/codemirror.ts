@@ -51,6 +51,7 @@ const theme = EditorView.theme({
     ".cm-changedText": { background: tint("ok") },
     ".cm-deletedText": { background: tint("bad") },
     ".cm-changedText, .cm-changedText *, .cm-deletedText, .cm-deletedText *": { color: "var(--text)" },
+    ".cm-collapsedLines::before, .cm-collapsedLines::after": { display: "none" },
     ".cm-collapsedLines": { background: "var(--hover) !important", color: "var(--muted) !important" },
 });
 
