@@ -7,7 +7,7 @@ import { test as base, expect, expectAccessible } from "./support/fixtures";
 
 const VIEWS = ["overview", "entries", "history", "flags", "coordination", "caches", "access"];
 const PICTURES = join(import.meta.dirname, "../target/pictures");
-const WIDE = { width: 1280, height: 720 };
+const WIDE = { width: 1280, height: 780 };
 const CHARTED_POLLS = 30;
 
 const test = base.extend({

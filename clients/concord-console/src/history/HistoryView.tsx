@@ -149,12 +149,12 @@ function Row({ place, version, selected }: { place: Place; version: Schemas["Ver
                 </a>
             </td>
             <td>
-                <Kind kind={version.kind} />{" "}
                 {place.key === undefined && (
                     <a class="mono" href={href("history", { namespace, key, to: revision })}>
                         {isSession(key) ? "A session" : visible(key.slice(place.prefix.length) || key)}
                     </a>
                 )}
+                <Kind kind={version.kind} />
             </td>
             <td class="why">
                 <bdi>{version.author}</bdi> <bdi class="muted">{version.reason}</bdi>

@@ -4,6 +4,7 @@ import { messageOf } from "../api/failure";
 import { knownCredentials, setCredentials } from "../session/credentials";
 import { usePermissions } from "../session/permissions";
 import { Announcements } from "../ui/announce";
+import { OutOfDate } from "../ui/Loaded";
 import { Empty, Notice } from "../ui/Notice";
 import { href, useRoute } from "../ui/route";
 import { useHealth } from "./health";
@@ -67,7 +68,9 @@ export function Frame({ loggedIn }: { loggedIn: boolean }) {
                     {health.warning && <Notice kind={health.kind === "bad" ? "bad" : "warn"}>{health.warning}</Notice>}
                 </div>
                 {view ? (
-                    <Guarded key={view.id} view={view} />
+                    <OutOfDate.Provider value={!!health.lost}>
+                        <Guarded key={view.id} view={view} />
+                    </OutOfDate.Provider>
                 ) : (
                     <>
                         <h1>Not available</h1>

@@ -12,6 +12,8 @@ interface Health {
     kind: "ok" | "warn" | "bad" | "unknown";
     summary: string;
     warning?: string;
+    /** The node does not answer this user. */
+    lost?: boolean;
 }
 
 async function readStatus(): Promise<Schemas["Status"]> {
@@ -47,9 +49,11 @@ export function useHealth(enabled: boolean): Health {
     if (error && enabled) {
         const since = data ? ` The page shows the data of ${new Date(dataUpdatedAt).toLocaleTimeString()}.` : "";
         const warning = `${error.message}${since} The console keeps trying. Every other member has a console, too.`;
-        return { cluster, kind: "bad", summary: "Out of date", warning };
+        return { cluster, kind: "bad", summary: "Out of date", warning, lost: true };
     }
-    return data && enabled ? { cluster, ...judge(data) } : { cluster, kind: "unknown", summary: "Not connected" };
+    return data && enabled
+        ? { cluster, ...judge(data) }
+        : { cluster, kind: "unknown", summary: "Not connected", lost: !!data };
 }
 
 function judge({ status, node, members, reachableVoters, majority }: Schemas["Status"]): Health {

@@ -1,6 +1,9 @@
-import type { ComponentChildren } from "preact";
-import { Failure } from "../api/failure";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext } from "preact/hooks";
 import { Notice } from "./Notice";
+
+/** Whether the frame says that the whole page is out of date. */
+export const OutOfDate = createContext(false);
 
 interface Props<T> {
     query: { data: T | undefined; error: Error | null };
@@ -9,10 +12,14 @@ interface Props<T> {
 
 /** Shows the answer of a query, or why there is none. An old answer stays while the node is lost, which the frame reports. */
 export function Loaded<T>({ query: { data, error }, children }: Props<T>) {
-    const lost = error instanceof Failure && (!error.code || error.status === 401);
+    const lost = useContext(OutOfDate);
     return (
         <>
-            {error && (data === undefined || !lost) && <Notice kind="bad">{error.message}</Notice>}
+            {error && (data === undefined || !lost) && (
+                <Notice kind="bad">
+                    {error.message} {data !== undefined && "The data below may be out of date."}
+                </Notice>
+            )}
             {data !== undefined ? children(data) : !error && <p class="loading">Loading…</p>}
         </>
     );
