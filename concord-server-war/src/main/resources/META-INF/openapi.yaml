@@ -6539,6 +6539,10 @@ components:
         alarm:
           description: Problem that needs an operator
           type: string
+        gaps:
+          description: One sentence for each protection that the hosting server lacks, with the line to add; missing for none
+          type: array
+          items: { type: string }
         electionTimeoutMillis:
           description: Election timeout in milliseconds
           type: integer

@@ -222,7 +222,7 @@ public final class Node implements AutoCloseable {
                 member.cluster(),
                 log,
                 access,
-                new DiagnosisService.Instruments(member.disk(), syncs, host::certificates, member.peers()),
+                new DiagnosisService.Instruments(member.disk(), syncs, host::certificates, host::gaps, member.peers()),
                 new NodeDiagnosis.Allowances(
                         config.raft().electionTimeout(), config.access().clockSkew()),
                 clock);

@@ -37,6 +37,14 @@ public interface NodeHost {
         return List.of();
     }
 
+    /**
+     * Returns the protections that the hosting server lacks now. Each text is a whole sentence that names what is missing and the
+     * line to add.
+     */
+    default List<String> gaps() {
+        return List.of();
+    }
+
     default Meters meters() {
         return Meters.NONE;
     }

@@ -16,10 +16,15 @@ public final class DiagnosisService {
      * @param disk use of the data directory's disk
      * @param syncs durations of the log's latest syncs
      * @param certificates of the node's ports
+     * @param gaps the protections that the hosting server lacks
      * @param peers contacts the other members
      */
     public record Instruments(
-            DiskUse disk, RecentTimes syncs, Supplier<List<NodeDiagnosis.Certificate>> certificates, PeerProbe peers) {}
+            DiskUse disk,
+            RecentTimes syncs,
+            Supplier<List<NodeDiagnosis.Certificate>> certificates,
+            Supplier<List<String>> gaps,
+            PeerProbe peers) {}
 
     private final Cluster cluster;
     private final ReplicatedLog log;
@@ -79,6 +84,7 @@ public final class DiagnosisService {
                 NodeDiagnosis.Disk.of(instruments.disk()),
                 instruments.syncs().spread(),
                 instruments.certificates().get(),
+                instruments.gaps().get(),
                 peers);
     }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param disk use of the data directory's disk
  * @param syncs durations of the log's latest syncs; empty before the first
  * @param certificates of the node's ports
+ * @param gaps one sentence for each protection that the hosting server lacks
  * @param peers the other members
  */
 public record NodeDiagnosis(
@@ -31,6 +32,7 @@ public record NodeDiagnosis(
         Disk disk,
         Optional<RecentTimes.Spread> syncs,
         List<Certificate> certificates,
+        List<String> gaps,
         List<ProbedPeer> peers) {
 
     /**
@@ -58,6 +60,7 @@ public record NodeDiagnosis(
 
     public NodeDiagnosis {
         certificates = List.copyOf(certificates);
+        gaps = List.copyOf(gaps);
         peers = List.copyOf(peers);
     }
 }

@@ -72,7 +72,8 @@ public record SelfReport(
                 found.syncs().map(SelfReport::sync),
                 found.certificates().stream()
                         .map(one -> new MemberFacts.Certificate(one.port(), one.end()))
-                        .toList());
+                        .toList(),
+                found.gaps());
     }
 
     private static MemberFacts.Sync sync(RecentTimes.Spread syncs) {

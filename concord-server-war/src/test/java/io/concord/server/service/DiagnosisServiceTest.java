@@ -37,6 +37,7 @@ class DiagnosisServiceTest {
                     new Disk(),
                     syncs,
                     () -> List.of(new NodeDiagnosis.Certificate("https", Optional.of(END))),
+                    () -> List.of("Add a bell."),
                     () -> CompletableFuture.completedFuture(List.of(PEER))),
             ALLOWANCES,
             CLOCK);
@@ -61,6 +62,7 @@ class DiagnosisServiceTest {
         assertThat(found.disk()).isEqualTo(new NodeDiagnosis.Disk(3, 4, 2, 1));
         assertThat(found.syncs().orElseThrow().max()).isEqualTo(Duration.ofMillis(3));
         assertThat(found.certificates()).containsExactly(new NodeDiagnosis.Certificate("https", Optional.of(END)));
+        assertThat(found.gaps()).containsExactly("Add a bell.");
         assertThat(found.peers()).containsExactly(PEER);
     }
 

@@ -13,10 +13,12 @@ import io.concord.core.doctor.MemberFacts.Peer;
 import io.concord.core.doctor.MemberFacts.Sync;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import java.net.URI;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the facts of a member from its answers to {@code /v1/cluster/status} and {@code /v1/cluster/diagnosis}. */
@@ -71,7 +73,8 @@ final class FactsJson {
                 millis(body, "clockSkewMillis"),
                 disk(body.getJsonObject("disk")),
                 Optional.ofNullable(body.getJsonObject("sync")).map(FactsJson::sync),
-                body.getJsonArray("certificates").getValuesAs(FactsJson::certificate));
+                body.getJsonArray("certificates").getValuesAs(FactsJson::certificate),
+                body.containsKey("gaps") ? body.getJsonArray("gaps").getValuesAs(JsonString::getString) : List.of());
     }
 
     private static Disk disk(JsonObject body) {

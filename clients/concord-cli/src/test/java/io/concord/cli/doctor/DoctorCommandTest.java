@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,13 +64,28 @@ class DoctorCommandTest {
 
         assertThat(code).as(out + "" + err).isZero();
         assertThat(out.toString().lines().map(line -> line.split(" +", -1)[0]))
-                .hasSize(Check.values().length + 3)
+                .hasSize(EnumSet.complementOf(EnumSet.of(Check.PROTECTION)).size() + 3)
                 .startsWith("RESULT", "ok")
                 .endsWith("", "all");
         assertThat(out.toString())
                 .containsPattern("ok +disk +n1 50.0 % free, 0.0 MiB; n2 50.0 % .*; n3 50.0 %")
                 .containsPattern("ok +round-trip +n1 to n2 0.8 ms; n1 to n3 0.8 ms; n2 to n1 ")
                 .doesNotContain("problem", "warning");
+    }
+
+    @Test
+    void a_missing_protection_is_a_problem_with_the_line_to_add() throws IOException {
+        var exposed = server(
+                200,
+                HealthyMembers.status("n3"),
+                HealthyMembers.diagnosis("n3").replace("\"peers\":", "\"gaps\":[\"Add <bell/>.\"],\"peers\":"));
+
+        int code = run(List.of(well("n1"), well("n2"), exposed));
+
+        assertThat(code).isEqualTo(ExitCodes.CHECK_FAILED);
+        assertThat(out.toString())
+                .containsPattern("problem +protection +n3 runs in a server that lacks 1 protection")
+                .contains("protection of n3: Add <bell/>.");
     }
 
     @Test

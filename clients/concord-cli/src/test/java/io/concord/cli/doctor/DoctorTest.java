@@ -14,6 +14,7 @@ import io.concord.core.doctor.Subject;
 import io.concord.core.doctor.Verdict;
 import java.io.Writer;
 import java.net.URI;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -65,7 +66,8 @@ class DoctorTest {
             assertThat(finding.advice()).isEmpty();
             assertThat(finding.measured().text()).isNotEmpty();
         });
-        assertThat(findings.stream().map(Finding::check).distinct()).containsExactly(Check.values());
+        assertThat(findings.stream().map(Finding::check).distinct())
+                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Check.PROTECTION)));
     }
 
     @Test

@@ -32,6 +32,9 @@ final class DiagnosisJson {
         found.failure().ifPresent(failure -> object.add("failure", failure));
         found.alarm().ifPresent(alarm -> object.add("alarm", alarm));
         found.syncs().ifPresent(syncs -> object.add("sync", described(syncs)));
+        if (!found.gaps().isEmpty()) {
+            object.add("gaps", JSON.createArrayBuilder(found.gaps()));
+        }
         return object;
     }
 

@@ -94,6 +94,7 @@ final class SelfReportFormat {
             out.string(certificate.port());
             writeOptional(out, certificate.end(), end -> out.i64(end.toEpochMilli()));
         });
+        writeList(out, condition.gaps(), out::string);
     }
 
     private static Condition condition(ByteReader in) {
@@ -106,7 +107,8 @@ final class SelfReportFormat {
                 Duration.ofMillis(in.i64()),
                 new Disk(in.i64(), in.i64(), in.i64()),
                 optional(in, () -> sync(in)),
-                list(in.u16(), () -> certificate(in)));
+                list(in.u16(), () -> certificate(in)),
+                list(in.u16(), in::string));
     }
 
     private static Sync sync(ByteReader in) {

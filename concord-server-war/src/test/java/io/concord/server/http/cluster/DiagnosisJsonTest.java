@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class DiagnosisJsonTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
-    private static JsonObject body(Optional<RecentTimes.Spread> syncs, ProbedPeer peer, Optional<Instant> end) {
+    private static JsonObject body(
+            Optional<RecentTimes.Spread> syncs, ProbedPeer peer, Optional<Instant> end, String... gaps) {
         return DiagnosisJson.described(new NodeDiagnosis(
                         "n1",
                         "17",
@@ -27,6 +28,7 @@ class DiagnosisJsonTest {
                         new NodeDiagnosis.Disk(4, 3, 2, 1),
                         syncs,
                         List.of(new NodeDiagnosis.Certificate("cluster", end)),
+                        List.of(gaps),
                         List.of(peer)))
                 .build();
     }
@@ -38,7 +40,7 @@ class DiagnosisJsonTest {
         var contact = new ProbedPeer.Contact(Duration.ofNanos(812_999), Duration.ofMillis(-3));
         var peer = new ProbedPeer("n2", "h2:7800", Optional.of(contact), Optional.of(ProbedPeer.Port.UNKNOWN_HOST));
 
-        var body = body(Optional.of(spread), peer, Optional.of(NOW));
+        var body = body(Optional.of(spread), peer, Optional.of(NOW), "Add a bell.");
 
         assertThat(body)
                 .hasToString("{'node':'n1','java':'17','receivedAt':1767268800000,'answeredAt':1767268800005,"
@@ -48,7 +50,8 @@ class DiagnosisJsonTest {
                         .concat("'peers':[{'id':'n2','address':'h2:7800','port':'unknown-host',")
                         .concat("'roundTripMillis':0.812,'clockOffsetMillis':-3}],'alarm':'look',")
                         .concat(
-                                "'sync':{'count':9,'overMillis':4000,'p50Millis':1.234,'p99Millis':2.0,'maxMillis':3.0}}")
+                                "'sync':{'count':9,'overMillis':4000,'p50Millis':1.234,'p99Millis':2.0,'maxMillis':3.0},")
+                        .concat("'gaps':['Add a bell.']}")
                         .replace('\'', '"'));
     }
 
@@ -58,7 +61,7 @@ class DiagnosisJsonTest {
 
         var body = body(Optional.empty(), peer, Optional.empty());
 
-        assertThat(body).doesNotContainKeys("failure", "sync");
+        assertThat(body).doesNotContainKeys("failure", "sync", "gaps");
         assertThat(body.getJsonArray("certificates")).hasToString("[{\"port\":\"cluster\"}]");
         assertThat(body.getJsonArray("peers")).hasToString("[{\"id\":\"n2\",\"address\":\"\"}]");
     }

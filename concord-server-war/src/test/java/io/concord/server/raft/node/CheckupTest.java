@@ -51,7 +51,7 @@ class CheckupTest {
                 "https", Optional.of(ahead.instant().plusSeconds(3_600)));
         var n1 = examinable(cluster.start("n1"));
         examinable(cluster.start("n2"));
-        examinable(cluster.start("n3", ahead), ahead, traffic, List.of(expiring));
+        examinable(cluster.start("n3", ahead), ahead, traffic, List.of(expiring), "Add a bell.");
         cluster.leader();
 
         awaitCheckup(n1, checkup -> {
@@ -63,7 +63,8 @@ class CheckupTest {
                     .filteredOn(finding -> !finding.matches("\\w+ (disk|round-trip) .*"))
                     .satisfiesExactly(
                             clock -> assertThat(clock).startsWith("problem clock n3"),
-                            certificate -> assertThat(certificate).startsWith("problem certificate n3"));
+                            certificate -> assertThat(certificate).startsWith("problem certificate n3"),
+                            gap -> assertThat(gap).startsWith("problem protection n3"));
         });
     }
 
@@ -132,13 +133,17 @@ class CheckupTest {
     }
 
     private static CheckupService examinable(
-            RaftNode node, Clock clock, Traffic traffic, List<NodeDiagnosis.Certificate> certificates) {
+            RaftNode node, Clock clock, Traffic traffic, List<NodeDiagnosis.Certificate> certificates, String... gaps) {
         var diagnoses = new DiagnosisService(
                 node.cluster(),
                 node.log(),
                 new AccessControl(),
                 new DiagnosisService.Instruments(
-                        node.disk(), new RecentTimes(System::nanoTime), () -> certificates, node.peers()),
+                        node.disk(),
+                        new RecentTimes(System::nanoTime),
+                        () -> certificates,
+                        () -> List.of(gaps),
+                        node.peers()),
                 new NodeDiagnosis.Allowances(Duration.ofSeconds(1), Duration.ofSeconds(30)),
                 clock);
         var checkups = new CheckupService(node.cluster(), diagnoses, traffic, node.reports(), node.answers(), clock);

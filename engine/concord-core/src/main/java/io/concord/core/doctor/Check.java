@@ -32,6 +32,8 @@ public enum Check {
     MEMORY,
     /** Time until the certificate of a port expires. */
     CERTIFICATE,
+    /** Whether the server that hosts a member lacks a protection. Only a problem is reported. */
+    PROTECTION,
     /** Versions of Concord and Java that the members run. */
     VERSION;
 

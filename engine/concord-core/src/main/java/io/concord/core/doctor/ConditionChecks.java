@@ -2,9 +2,10 @@ package io.concord.core.doctor;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks what one member reports about itself: its state, fsync, disk, log, memory and certificates. */
+/** Checks what one member reports about itself: its state, fsync, disk, log, memory, certificates and protections. */
 final class ConditionChecks {
     private static final double PERCENT = 100;
 
@@ -16,7 +17,8 @@ final class ConditionChecks {
                         Stream.of(state(member)),
                         condition.sync().stream().map(sync -> fsync(member, sync)),
                         Stream.of(disk(member), log(member), memory(member)),
-                        condition.certificates().stream().map(certificate -> certificate(member, certificate)))
+                        condition.certificates().stream().map(certificate -> certificate(member, certificate)),
+                        protection(member).stream())
                 .flatMap(findings -> findings);
     }
 
@@ -116,6 +118,19 @@ final class ConditionChecks {
                 Measure.percent(percent, "of " + Measure.size(clusterView.memoryBytesMax())),
                 "find large namespaces with 'concord namespace list'. Delete entries, set a time to live or limits, or give"
                         + " all members more memory, one at a time. At 100 %, writes that need more memory are refused (507)");
+    }
+
+    private static Optional<Finding> protection(MemberFacts member) {
+        var gaps = member.condition().gaps();
+        if (gaps.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.problem(
+                Check.PROTECTION,
+                Subject.of(member.id()),
+                Measure.words("runs in a server that lacks " + gaps.size()
+                        + (gaps.size() == 1 ? " protection" : " protections")),
+                String.join(" ", gaps)));
     }
 
     private static Finding certificate(MemberFacts member, MemberFacts.Certificate certificate) {

@@ -84,6 +84,7 @@ public record MemberFacts(
      * @param now the time of its clock
      * @param failure why it has stopped itself; empty if it has not
      * @param alarm what an operator must look at; empty if there is nothing
+     * @param gaps one sentence for each protection that its hosting server lacks, with the line to add
      */
     public record Condition(
             String java,
@@ -94,7 +95,8 @@ public record MemberFacts(
             Duration clockSkew,
             Disk disk,
             Optional<Sync> sync,
-            List<Certificate> certificates) {}
+            List<Certificate> certificates,
+            List<String> gaps) {}
 
     /** The disk of the data directory, in bytes; -1 if the system does not report a size. */
     public record Disk(long freeBytes, long totalBytes, long logBytes) {}

@@ -11,6 +11,7 @@ import io.concord.core.doctor.MemberFacts.Peer;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -67,7 +68,21 @@ class ExaminationTest {
             assertThat(finding.advice()).isEmpty();
             assertThat(finding.measured().text()).isNotEmpty();
         });
-        assertThat(findings.stream().map(Finding::check).distinct()).containsExactly(Check.values());
+        assertThat(findings.stream().map(Finding::check).distinct())
+                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Check.PROTECTION)));
+    }
+
+    @Test
+    void missing_protections_are_one_problem_that_names_them_all() {
+        var findings =
+                findings(third(member -> member.gaps = List.of("Add a bell.", "Add a feature.")), Check.PROTECTION);
+
+        assertThat(findings)
+                .containsExactly(Finding.problem(
+                        Check.PROTECTION,
+                        N3,
+                        Measure.words("runs in a server that lacks 2 protections"),
+                        "Add a bell. Add a feature."));
     }
 
     @ParameterizedTest

@@ -39,6 +39,7 @@ final class Patient {
     double syncMaxMillis = 9;
     Optional<Instant> httpsEnd = Optional.of(NOW.plus(Duration.ofDays(365)));
     Optional<Instant> clusterEnd = httpsEnd;
+    List<String> gaps = List.of();
 
     private final String id;
 
@@ -81,7 +82,8 @@ final class Patient {
                 Duration.ofSeconds(30),
                 new Disk(freeBytes, 1_000, logBytes),
                 Optional.of(new Sync(1_024, Duration.ofSeconds(512), 1, syncP99Millis, syncMaxMillis)),
-                List.of(new Certificate("https", httpsEnd), new Certificate("cluster", clusterEnd)));
+                List.of(new Certificate("https", httpsEnd), new Certificate("cluster", clusterEnd)),
+                gaps);
         return new MemberFacts(endpoint, clocks, view, condition, List.copyOf(peers.values()));
     }
 }
