@@ -136,6 +136,29 @@
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
+          <!-- The folder that an operator copies into their own server. -->
+          <execution>
+            <id>own-liberty</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>src/main/own-liberty/concord</directory>
+                </resource>
+                <resource>
+                  <directory>${liberty.install}/wlp/usr/servers/concord</directory>
+                  <includes>
+                    <include>concord-stack.xml</include>
+                    <include>gate/*.jar</include>
+                  </includes>
+                </resource>
+              </resources>
+              <outputDirectory>${project.build.directory}/own-liberty/concord</outputDirectory>
+            </configuration>
+          </execution>
           <execution>
             <id>deploy-features</id>
             <phase>package</phase>

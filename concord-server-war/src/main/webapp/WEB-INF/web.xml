@@ -1,6 +1,11 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.1">
   <display-name>Concord</display-name>
+  <!-- Tells the gate of the server that this application is Concord, whatever its context root is. -->
+  <context-param>
+    <param-name>io.concord.path-gate</param-name>
+    <param-value>true</param-value>
+  </context-param>
   <!-- Open Liberty uses an error page without a code for every status but 403. -->
   <error-page>
     <error-code>403</error-code>

@@ -105,7 +105,7 @@
        once for each token. -->
   <webAppSecurity singleSignonEnabled="false" useAuthenticationDataForUnprotectedResource="false"/>
   <mpJwt id="concordJwt" clockSkew="${concord.auth.clock-skew-seconds}s" tokenAge="${concord.auth.token-age-seconds-max}s"
-         userNameAttribute="sub"/>
+         userNameAttribute="sub" ignoreApplicationAuthMethod="true"/>
 
   <!-- Concord's checks of requests for /health, /metrics and /openapi, which Open Liberty serves. -->
   <library id="concordGate">

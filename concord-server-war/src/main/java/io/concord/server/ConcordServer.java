@@ -4,6 +4,9 @@ import io.concord.server.audit.AuditLog;
 import io.concord.server.config.ConfigReader;
 import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.config.NodeConfig;
+import io.concord.server.config.ShippedServer;
+import io.concord.server.http.admission.ContainerGateInitializer;
+import io.concord.server.http.admission.PathGate;
 import io.concord.server.http.batch.Connections;
 import io.concord.server.http.callers.Callers;
 import io.concord.server.ops.ClusterEvents;
@@ -28,10 +31,12 @@ import io.concord.server.service.rate.RateLimits;
 import io.concord.server.service.watch.WatchService;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import jakarta.servlet.ServletContext;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.ObjectInputFilter;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -51,27 +56,31 @@ public class ConcordServer {
 
     private @Nullable Node node;
 
-    /** Starts the node. If that fails, logs the reason in one message and ends the process. */
+    /** Starts the node. If that fails, logs the reason in one message, and ends the process if it is the shipped server. */
     void start(
-            @Observes Startup event,
+            @Observes @Initialized(ApplicationScoped.class) ServletContext context,
             NodeMetrics metrics,
             NodeGauges gauges,
             EventMetrics counts,
             ClusterEvents events) {
         try {
-            var read = ConfigReader.read(ConfigProvider.getConfig());
+            var protections = new Protections(context);
+            var read = ConfigReader.read(ConfigProvider.getConfig(), protections.server());
             if (!read.access().enabled()) {
                 LOG.log(
                         Level.WARNING,
                         "concord.auth.enabled is false: every client that can reach this node can read and change all data");
             }
-            warnOfDeserialization();
-            ClientPorts.requireFree(ConfigProvider.getConfig());
+            if (ShippedServer.isRunning()) {
+                warnOfDeserialization();
+                ClientPorts.requireFree(ConfigProvider.getConfig());
+            }
             var certificates = NodeCertificates.start(ConfigProvider.getConfig(), read, gauges);
             ends.push(certificates::close);
-            var built = new Node(read, new LibertyHost(read, certificates, metrics));
+            var built = new Node(read, new LibertyHost(read, certificates, metrics, protections));
             node = built;
             ends.push(built::close);
+            guard(context, protections);
             metrics.begin();
             counts.begin();
             built.member().onEvent(events);
@@ -81,12 +90,33 @@ public class ConcordServer {
             measure(built, gauges);
         } catch (InvalidConfigurationException | NodeStartException | UncheckedIOException e) {
             LOG.log(Level.ERROR, e.getMessage());
-            FailedStart.exit(e);
+            giveUp(e);
             throw e;
         } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "Concord does not start", e);
-            FailedStart.exit(e);
+            giveUp(e);
             throw e;
+        }
+    }
+
+    /** Protects the paths of the server that show Concord, unless the server does that. */
+    private void guard(ServletContext context, Protections protections) {
+        var gate = pathGate();
+        ContainerGateInitializer.publish(context, (request, response, chain) -> {
+            if (protections.isExposedAt(((HttpServletRequest) request).getContextPath())) {
+                gate.doFilter(request, response, chain);
+            } else {
+                chain.doFilter(request, response);
+            }
+        });
+        ends.push(() -> ContainerGateInitializer.publish(context, null));
+    }
+
+    private void giveUp(Throwable failure) {
+        if (ShippedServer.isRunning()) {
+            FailedStart.exit(failure);
+        } else {
+            stop();
         }
     }
 
@@ -117,7 +147,9 @@ public class ConcordServer {
 
     @PreDestroy
     void stop() {
-        ends.forEach(Runnable::run);
+        while (!ends.isEmpty()) {
+            ends.pop().run();
+        }
     }
 
     private <T> T service(Class<T> type) {
@@ -133,6 +165,12 @@ public class ConcordServer {
     @Singleton
     TokenAlarm tokenAlarm() {
         return started(node)::tokenAlarm;
+    }
+
+    @Produces
+    @Singleton
+    PathGate pathGate() {
+        return new PathGate(config().access(), config().https(), callers(), audit(), store());
     }
 
     @Produces

@@ -1,15 +1,19 @@
 package io.concord.server;
 
 import io.concord.server.config.NodeConfig;
+import io.concord.server.config.OwnServerReader;
+import io.concord.server.config.ShippedServer;
 import io.concord.server.http.callers.IdentityProvider;
 import io.concord.server.ops.NodeMetrics;
 import io.concord.server.raft.node.RaftNode;
 import io.concord.server.service.NodeDiagnosis;
 import java.time.Clock;
 import java.util.List;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Gives a node in Open Liberty its JGroups channel, MicroProfile JWT, certificates and metrics. */
-record LibertyHost(NodeConfig config, NodeCertificates ports, NodeMetrics metrics) implements NodeHost {
+record LibertyHost(NodeConfig config, NodeCertificates ports, NodeMetrics metrics, Protections protections)
+        implements NodeHost {
     @Override
     public RaftNode member(Clock clock, String version, RaftNode.Times times) {
         return new RaftNode(config, clock, version, times);
@@ -17,7 +21,15 @@ record LibertyHost(NodeConfig config, NodeCertificates ports, NodeMetrics metric
 
     @Override
     public IdentityProvider identityProvider() {
-        return IdentityProvider.ofContainer(config.access());
+        return ShippedServer.isRunning()
+                ? IdentityProvider.ofContainer(config.access())
+                : IdentityProvider.ofKey(
+                        config.access(), OwnServerReader.providerKey(ConfigProvider.getConfig(), protections.server()));
+    }
+
+    @Override
+    public List<String> gaps() {
+        return protections.gaps();
     }
 
     @Override

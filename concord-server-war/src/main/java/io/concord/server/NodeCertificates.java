@@ -9,6 +9,7 @@ import io.concord.server.certificates.HttpsCertificates;
 import io.concord.server.config.ClusterTls;
 import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.config.NodeConfig;
+import io.concord.server.config.ShippedServer;
 import io.concord.server.ops.NodeGauges;
 import io.concord.server.service.NodeDiagnosis;
 import java.nio.file.Path;
@@ -30,12 +31,13 @@ final class NodeCertificates implements AutoCloseable {
     /** Variable with the password of these key stores. The start script generates it. */
     private static final String PASSWORD = "keystore_password";
 
-    private final HttpsCertificates https;
+    /** Empty in an operator's own server, which manages its certificates itself. */
+    private final Optional<HttpsCertificates> https;
 
     /** Certificate of the cluster port, read once at the start, as the members do; empty if that port has none. */
     private final Optional<NodeDiagnosis.Certificate> cluster;
 
-    private NodeCertificates(HttpsCertificates https, Optional<ClusterTls> cluster) {
+    private NodeCertificates(Optional<HttpsCertificates> https, Optional<ClusterTls> cluster) {
         this.https = https;
         this.cluster = cluster.map(tls -> new NodeDiagnosis.Certificate(CLUSTER_PORT, end(tls)));
     }
@@ -46,6 +48,18 @@ final class NodeCertificates implements AutoCloseable {
      * @throws InvalidConfigurationException if a variable is missing or the certificate cannot be used or installed
      */
     static NodeCertificates start(Config config, NodeConfig node, NodeGauges gauges) {
+        var https = ShippedServer.isRunning()
+                ? Optional.of(install(config, node, gauges))
+                : Optional.<HttpsCertificates>empty();
+        var certificates = new NodeCertificates(https, node.tls());
+        certificates
+                .cluster
+                .filter(known -> known.end().isPresent())
+                .ifPresent(known -> gauges.certificate(known.port(), known::end));
+        return certificates;
+    }
+
+    private static HttpsCertificates install(Config config, NodeConfig node, NodeGauges gauges) {
         var https = node.https();
         try {
             var served = HttpsCertificates.start(
@@ -55,14 +69,10 @@ final class NodeCertificates implements AutoCloseable {
                     https.clients().authorities(),
                     https.reloadPeriod(),
                     Clock.systemUTC());
-            var certificates = new NodeCertificates(served, node.tls());
+
             gauges.certificate(HTTPS_PORT, served::end);
             gauges.certificateAlarm(served::isFailing);
-            certificates
-                    .cluster
-                    .filter(known -> known.end().isPresent())
-                    .ifPresent(known -> gauges.certificate(known.port(), known::end));
-            return certificates;
+            return served;
         } catch (CertificateFileException e) {
             throw new InvalidConfigurationException(
                     List.of("the certificates of the HTTPS port cannot be used: " + e.getMessage()), e.isTemporary());
@@ -71,13 +81,15 @@ final class NodeCertificates implements AutoCloseable {
 
     /** Returns the certificates of all ports that have one. */
     List<NodeDiagnosis.Certificate> all() {
-        return Stream.concat(Stream.of(new NodeDiagnosis.Certificate(HTTPS_PORT, https.end())), cluster.stream())
+        return Stream.concat(
+                        https.stream().map(served -> new NodeDiagnosis.Certificate(HTTPS_PORT, served.end())),
+                        cluster.stream())
                 .toList();
     }
 
     @Override
     public void close() {
-        https.close();
+        https.ifPresent(HttpsCertificates::close);
     }
 
     private static String required(Config config, String variable) {

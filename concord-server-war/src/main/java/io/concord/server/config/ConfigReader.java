@@ -49,7 +49,17 @@ public final class ConfigReader {
      * @throws InvalidConfigurationException if there are problems; names all of them
      */
     public static NodeConfig read(Config config) {
-        return new ConfigReader(new ConfigValues(config), true).read();
+        return read(config, new HostServer(true, Map.of(), List.of()));
+    }
+
+    /** Like {@link #read(Config)}, and reports the problems of the server with those of the settings. */
+    public static NodeConfig read(Config config, HostServer server) {
+        var values = new ConfigValues(config, server.defaults());
+        values.problems().addAll(server.gaps());
+        if (!server.shipped()) {
+            OwnServerReader.check(values);
+        }
+        return new ConfigReader(values, true).read();
     }
 
     /**

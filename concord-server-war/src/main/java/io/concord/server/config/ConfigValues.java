@@ -23,7 +23,13 @@ final class ConfigValues {
     private final List<String> problems = new ArrayList<>();
 
     ConfigValues(Config config) {
-        this.source = key -> config.getOptionalValue(key, String.class);
+        this(config, Map.of());
+    }
+
+    /** @param defaults for keys that the configuration lacks */
+    ConfigValues(Config config, Map<String, String> defaults) {
+        this.source =
+                key -> config.getOptionalValue(key, String.class).or(() -> Optional.ofNullable(defaults.get(key)));
         this.names = config.getPropertyNames();
     }
 

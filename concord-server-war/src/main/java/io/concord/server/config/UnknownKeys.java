@@ -2,6 +2,7 @@ package io.concord.server.config;
 
 import io.concord.core.protocol.Spelling;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,8 +15,9 @@ final class UnknownKeys {
     private static final Set<String> CLIENT_VARIABLES =
             Set.of("CONCORD_ENDPOINTS", "CONCORD_TOKEN", "CONCORD_HOME", "CONCORD_DEBUG");
 
-    /** Prefix of the environment variables for settings of the client. */
-    private static final String CLIENT_PREFIX = "CONCORD_CLIENT_";
+    /** Settings of the client and of the source for MicroProfile Config, which another application of the server may use. */
+    private static final List<String> LIBRARY_PREFIXES =
+            List.of("CONCORD_CLIENT_", "concord.client.", "CONCORD_CONFIG_", "concord.config.");
 
     /** Variables that Kubernetes sets in every container for a Service called concord or concord-…. */
     private static final Pattern SERVICE_LINK = Pattern.compile(
@@ -51,7 +53,9 @@ final class UnknownKeys {
 
     private static void report(String name, Function<ConfigKey, String> form, ConfigValues values) {
         var known = Arrays.stream(ConfigKey.values()).map(form).toList();
-        if (known.contains(name) || CLIENT_VARIABLES.contains(name) || name.startsWith(CLIENT_PREFIX)) {
+        if (known.contains(name)
+                || CLIENT_VARIABLES.contains(name)
+                || LIBRARY_PREFIXES.stream().anyMatch(name::startsWith)) {
             return;
         }
         values.problems()

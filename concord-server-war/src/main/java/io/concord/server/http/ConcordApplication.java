@@ -2,9 +2,7 @@ package io.concord.server.http;
 
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
-import org.eclipse.microprofile.auth.LoginConfig;
 
-/** The JAX-RS application; bearer tokens are MicroProfile JWTs. */
+/** The JAX-RS application. It has no {@code LoginConfig}, with which an operator's own server would examine and log its tokens. */
 @ApplicationPath("/")
-@LoginConfig(authMethod = "MP-JWT")
 public class ConcordApplication extends Application {}

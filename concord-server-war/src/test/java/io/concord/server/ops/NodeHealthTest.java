@@ -33,7 +33,7 @@ class NodeHealthTest {
 
     private final FakeCluster cluster = new FakeCluster();
     private Optional<String> tokensAlarm = Optional.empty();
-    private final NodeHealth health = new NodeHealth(cluster, config(), () -> tokensAlarm);
+    private final NodeHealth health = new NodeHealth(new Probes(cluster, config(), () -> tokensAlarm));
 
     @BeforeAll
     static void answerInPlaceOfTheContainer() {

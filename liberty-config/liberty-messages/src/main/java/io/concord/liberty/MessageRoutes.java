@@ -20,6 +20,8 @@ public final class MessageRoutes implements BundleActivator {
 
     @Override
     public void start(BundleContext context) throws ClassNotFoundException {
+        // Only a server with this feature belongs to Concord alone.
+        System.setProperty("io.concord.shipped-server", "true");
         context.registerService(
                 LOG_HANDLER, idle(Class.forName(LOG_HANDLER)), FrameworkUtil.asDictionary(Map.of("id", "CONCORD")));
     }

@@ -18,21 +18,27 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Guards the paths that Open Liberty itself serves ({@code /openapi}, {@code /health}, {@code /metrics}). Lets in only requests
  * that read and whose {@link RequestHead} is unambiguous, and hides the internals of the server if such a path fails.
  */
 final class ContainerGate implements Filter {
-    /** Attribute of Concord's servlet context with the filter that checks permissions for these paths. */
-    static final String PATH_GATE = "io.concord.path-gate";
-
     private static final System.Logger LOG = System.getLogger(ContainerGate.class.getName());
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     /** All paths below a context. Open Liberty fails with 500 for other paths there. */
     private static final Map<String, Set<String>> PATHS =
             Map.of("/health", Set.of("", "/", "/started", "/live", "/ready"), "/jwt", Set.of());
+
+    private final Supplier<@Nullable Filter> published;
+
+    /** @param published gives the filter of Concord's own application that checks permissions, while that runs */
+    ContainerGate(Supplier<@Nullable Filter> published) {
+        this.published = published;
+    }
 
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain) throws IOException {
@@ -42,7 +48,7 @@ final class ContainerGate implements Filter {
             if (isOpen((HttpServletRequest) request)) {
                 chain.doFilter(request, response);
             } else {
-                pathGate(request).doFilter(request, response, chain);
+                pathGate().doFilter(request, response, chain);
             }
         } catch (RequestFailure e) {
             send(new Problem(e.code(), String.valueOf(e.getMessage())), http);
@@ -74,13 +80,9 @@ final class ContainerGate implements Filter {
         return request.getContextPath().equals("/metrics");
     }
 
-    /**
-     * Returns the filter of Concord's own application. Its classes are not those of this application: both share only the classes
-     * of the platform.
-     */
-    private static Filter pathGate(ServletRequest request) {
-        var root = request.getServletContext().getContext("/");
-        if (root != null && root.getAttribute(PATH_GATE) instanceof Filter gate) {
+    private Filter pathGate() {
+        var gate = published.get();
+        if (gate != null) {
             return gate;
         }
         throw new RequestFailure(

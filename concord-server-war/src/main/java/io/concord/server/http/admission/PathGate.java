@@ -4,7 +4,9 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.server.audit.AuditLog;
 import io.concord.server.config.AccessSettings;
 import io.concord.server.config.HttpsSettings;
+import io.concord.server.config.ShippedServer;
 import io.concord.server.http.audit.RequestAuditRecord;
+import io.concord.server.http.audit.RequestLine;
 import io.concord.server.http.callers.Callers;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.service.RequestFailure;
@@ -20,16 +22,16 @@ import java.io.IOException;
 
 /**
  * Decides who may see the metrics and the OpenAPI description. {@link ContainerGate} receives the requests for those paths, but
- * belongs to another class loader: it finds this filter in Concord's servlet context and delegates to it.
+ * belongs to another class loader: it gets this filter through {@link ContainerGateInitializer} and delegates to it.
  */
-final class PathGate implements Filter {
+public final class PathGate implements Filter {
     private final AccessSettings access;
     private final HttpsSettings https;
     private final Callers callers;
     private final AuditLog audit;
     private final StoreService store;
 
-    PathGate(AccessSettings access, HttpsSettings https, Callers callers, AuditLog audit, StoreService store) {
+    public PathGate(AccessSettings access, HttpsSettings https, Callers callers, AuditLog audit, StoreService store) {
         this.access = access;
         this.https = https;
         this.callers = callers;
@@ -40,7 +42,7 @@ final class PathGate implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        var auditRecord = new RequestAuditRecord(audit, (HttpServletRequest) request);
+        var auditRecord = new RequestAuditRecord(audit, RequestLine.withContextRoot((HttpServletRequest) request));
         try {
             check((HttpServletRequest) request, (HttpServletResponse) response, auditRecord);
         } catch (RequestFailure e) {
@@ -52,8 +54,11 @@ final class PathGate implements Filter {
     }
 
     private void check(HttpServletRequest request, HttpServletResponse response, RequestAuditRecord auditRecord) {
-        TransportRule.check(https, request);
         var needed = ContainerGate.isMetrics(request) ? access.metrics() : access.openapi();
+        // In an operator's own server, an open path stays as the server offers it.
+        if (ShippedServer.isRunning() || !needed.isOpen()) {
+            TransportRule.check(https, request);
+        }
         if (needed.isOpen()) {
             return;
         }

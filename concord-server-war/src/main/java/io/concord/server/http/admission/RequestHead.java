@@ -2,6 +2,7 @@ package io.concord.server.http.admission;
 
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.problems.ContainerProblems;
 import io.concord.server.http.requests.PercentDecoder;
 import io.concord.server.service.RequestFailure;
@@ -27,7 +28,10 @@ public record RequestHead(
         List<String> contentLengths,
         List<String> transferEncodings) {
     private static final String LATEST = "HTTP/1.1";
-    private static final Set<String> PROTOCOLS = Set.of("HTTP/1.0", LATEST);
+    /** An operator's own server may speak it. Its frames end the body, whatever the headers say. */
+    static final String FRAMED = "HTTP/2.0";
+
+    private static final Set<String> PROTOCOLS = Set.of("HTTP/1.0", LATEST, FRAMED);
 
     /** A name, an IPv4 address or an IPv6 address in brackets, and perhaps a port (RFC 9110 §7.2). */
     private static final Pattern HOST =
@@ -47,7 +51,7 @@ public record RequestHead(
     static RequestHead of(HttpServletRequest request) {
         return new RequestHead(
                 request.getProtocol(),
-                request.getRequestURI(),
+                RequestPath.of(request),
                 request.getQueryString(),
                 headers(request, "Host"),
                 headers(request, "Content-Length"),
@@ -57,7 +61,9 @@ public record RequestHead(
     /** Fails with {@link ErrorCode#INVALID_REQUEST} if the request could be read in more than one way. */
     void check() {
         checkRecipient();
-        checkEnd();
+        if (!protocol.equals(FRAMED)) {
+            checkEnd();
+        }
         checkTarget(uri, query);
     }
 

@@ -1,5 +1,6 @@
 package io.concord.server.http.admission;
 
+import io.concord.server.config.ShippedServer;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
@@ -37,6 +38,10 @@ public final class Wire {
      * @throws io.concord.server.service.RequestFailure if the head is ambiguous
      */
     public static void check(HttpServletRequest request, HttpServletResponse response) {
+        if (RequestHead.FRAMED.equals(request.getProtocol())) {
+            // Its frames can be read in only one way.
+            return;
+        }
         var read = request.getAttribute(RECEIVED) instanceof String given ? Optional.of(given) : read(request);
         if (read.isPresent()
                 && WireHead.last(read.get(), request.getMethod()).check().isChunked()) {
@@ -52,7 +57,9 @@ public final class Wire {
             }
             var container = invoke(unwrapped, "getIRequest");
             var message = value(value(container, "request"), "message");
-            KeptConnections.prepare(message);
+            if (ShippedServer.isRunning()) {
+                KeptConnections.prepare(message);
+            }
             var buffers = (Object[]) value(message, "parseBuffers");
             var last = (Integer) value(message, "parseIndex");
             var text = new StringBuilder();

@@ -1,5 +1,6 @@
 package io.concord.server.http.admission;
 
+import io.concord.server.config.ShippedServer;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.http.requests.RequestContext;
 import io.concord.server.service.RequestFailure;
@@ -23,6 +24,9 @@ public class WireGate extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         RequestContext.arrived(request);
+        if (!ShippedServer.isRunning()) {
+            SecurityHeaders.addTo(response);
+        }
         // Each answer sets its own status. If the container ends a request before it is answered, the caller must not
         // take that
         // for success, as it would with the default of 200.

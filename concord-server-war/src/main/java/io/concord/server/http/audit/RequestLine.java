@@ -1,5 +1,6 @@
 package io.concord.server.http.audit;
 
+import io.concord.server.http.paths.RequestPath;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The address and the first line of a request. The audit log records them even if the caller is unknown.
  *
  * @param address of the other end of the connection, because any client can forge the headers of a proxy
- * @param path as received
+ * @param path as received, without the context root
  */
 public record RequestLine(
         String address,
@@ -16,11 +17,16 @@ public record RequestLine(
         String path,
         @Nullable String query) {
     public static RequestLine of(HttpServletRequest request) {
+        return of(request, RequestPath.of(request));
+    }
+
+    /** For a path of the server, which is a context root of its own. */
+    public static RequestLine withContextRoot(HttpServletRequest request) {
+        return of(request, request.getRequestURI());
+    }
+
+    private static RequestLine of(HttpServletRequest request, String path) {
         return new RequestLine(
-                request.getRemoteAddr(),
-                request.getRemotePort(),
-                request.getMethod(),
-                request.getRequestURI(),
-                request.getQueryString());
+                request.getRemoteAddr(), request.getRemotePort(), request.getMethod(), path, request.getQueryString());
     }
 }

@@ -5,6 +5,7 @@ import io.concord.server.audit.AuditLog;
 import io.concord.server.http.admission.Admission;
 import io.concord.server.http.audit.CallReport;
 import io.concord.server.http.audit.RequestLine;
+import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.problems.ContainerProblems;
 import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.requests.BoundedBody;
@@ -95,7 +96,7 @@ public class ServletCalls {
          * methods, and refuses other spellings of the path, because the container finds a servlet by the decoded one.
          */
         boolean has(String method, String... paths) {
-            if (!List.of(paths).contains(request.getRequestURI())) {
+            if (!List.of(paths).contains(RequestPath.of(request))) {
                 throw ContainerProblems.asFailure(ErrorCode.NOT_FOUND);
             }
             if (request.getMethod().equals(method)) {

@@ -1,16 +1,24 @@
 package io.concord.server.http.callers;
 
 import io.concord.server.config.AccessSettings;
+import io.concord.server.config.ProviderKey;
 import io.concord.server.token.CallerCache;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Verifies the tokens that Concord has not signed. */
 public interface IdentityProvider {
     /** Returns the provider whose tokens the container verifies with MicroProfile JWT. */
     static IdentityProvider ofContainer(AccessSettings access) {
         return (token, request, response, now) -> ProviderTokens.verify(access, request, response, now);
+    }
+
+    /** Returns the provider whose tokens Concord verifies with this key. */
+    static IdentityProvider ofKey(AccessSettings access, Optional<ProviderKey> key) {
+        var tokens = new SignedTokens(access, key);
+        return (token, request, response, now) -> tokens.verify(token, now);
     }
 
     /**

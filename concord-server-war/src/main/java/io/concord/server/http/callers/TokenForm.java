@@ -72,6 +72,11 @@ final class TokenForm {
         return checkClaims(object(parts[1], "the claims"));
     }
 
+    /** Returns the claims of a token that has passed {@link #check}. */
+    static JsonObject claimsOf(String raw) {
+        return object(raw.split("\\.", -1)[1], "the claims");
+    }
+
     private void checkHeader(JsonObject header) {
         if (!(header.get("alg") instanceof JsonString algorithm)) {
             throw new TokenRefusal("'alg' in its header must be a string");

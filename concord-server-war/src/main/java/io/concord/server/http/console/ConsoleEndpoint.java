@@ -5,6 +5,7 @@ import io.concord.server.config.ConfigKey;
 import io.concord.server.config.ConsoleSettings;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.Admission;
+import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.problems.Problem;
 import io.concord.server.service.RequestFailure;
 import jakarta.inject.Inject;
@@ -51,8 +52,7 @@ public class ConsoleEndpoint extends HttpServlet {
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try {
             check(request, response);
-            var path =
-                    request.getRequestURI().substring(request.getContextPath().length());
+            var path = RequestPath.of(request);
             if (path.equals(PATH)) {
                 redirect(response);
             } else {

@@ -8,6 +8,7 @@ import io.concord.core.model.Tags;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.server.config.NodeConfig;
+import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.requests.Conditions;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.StreamThreads;
@@ -158,11 +159,11 @@ public abstract class EntryResource extends StoreResource {
     /** Returns whether the request names no key, neither in the path nor in the query, and so is about a range. */
     private boolean isAboutRange() {
         return Query.isWithout(request.getQueryString(), QueryParameters.KEY)
-                && EntryPath.of(request.getRequestURI(), Query.NONE).key().isEmpty();
+                && EntryPath.of(RequestPath.of(request), Query.NONE).key().isEmpty();
     }
 
     private EntryName entry(Query query) {
-        return EntryPath.of(request.getRequestURI(), query).entry();
+        return EntryPath.of(RequestPath.of(request), query).entry();
     }
 
     private static boolean returning(Query query) {

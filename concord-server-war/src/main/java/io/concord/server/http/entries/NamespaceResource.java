@@ -18,6 +18,7 @@ import io.concord.core.state.NamespaceSummary;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.json.JsonBody;
 import io.concord.server.http.json.JsonMembers;
+import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.service.RequestFailure;
@@ -137,7 +138,7 @@ public class NamespaceResource extends StoreResource {
     public CompletionStage<Response> clear() {
         var query = query(WRITE);
         var write = requests.write(request, query);
-        var path = EntryPath.of(request.getRequestURI(), query);
+        var path = EntryPath.of(RequestPath.of(request), query);
         return store.write(write, new DataOperation.DeleteRange(path.namespace(), KeyRange.ALL, false))
                 .thenApply(reply -> responses.rangeDeleted(reply, write, EntryResource.some(path)));
     }
@@ -165,7 +166,7 @@ public class NamespaceResource extends StoreResource {
     }
 
     private Namespace namespace(Query query) {
-        return EntryPath.of(request.getRequestURI(), query).namespace();
+        return EntryPath.of(RequestPath.of(request), query).namespace();
     }
 
     private boolean mustBeNew() {

@@ -11,6 +11,7 @@ import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.state.EntryRange;
 import io.concord.core.state.KeyspaceView;
+import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
 import io.concord.server.http.requests.StreamThreads;
@@ -67,7 +68,7 @@ final class RangeRequests {
 
     CompletionStage<Response> list(HttpServletRequest request) {
         var query = Query.of(request, LIST_PARAMETERS);
-        var range = RangeRequest.of(EntryPath.of(request.getRequestURI(), query), query);
+        var range = RangeRequest.of(EntryPath.of(RequestPath.of(request), query), query);
         // A later page also needs permission for the whole range, because it contains the count of all entries.
         var permission = Permission.of(Verb.READ, range.namespace(), range.keys());
         if (!isStreamed(request)) {
@@ -87,7 +88,7 @@ final class RangeRequests {
                     "a delete needs a key, a tag, or a range as ?prefix=, ?from= or ?to= (an empty prefix means all entries)");
         }
         var write = requests.write(request, query);
-        var path = EntryPath.of(request.getRequestURI(), query);
+        var path = EntryPath.of(RequestPath.of(request), query);
         return store.write(write, deletion(path.namespace(), query))
                 .thenApply(reply -> responses.rangeDeleted(reply, write, EntryResource.some(path)));
     }

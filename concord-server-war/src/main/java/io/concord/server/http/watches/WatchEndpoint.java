@@ -5,6 +5,7 @@ import io.concord.core.protocol.Headers;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.Wire;
 import io.concord.server.http.batch.ServletCalls;
+import io.concord.server.http.paths.RequestPath;
 import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.requests.Query;
 import io.concord.server.http.requests.Requests;
@@ -60,7 +61,7 @@ public class WatchEndpoint extends HttpFilter {
         var call = calls.begin(request, response);
         call.setOperation("watch");
         try {
-            path = WatchPath.of(request.getRequestURI());
+            path = WatchPath.of(RequestPath.of(request));
             if (path.isPresent()) {
                 Wire.check(request, response);
                 begin(call, request, response, path.get());

@@ -89,6 +89,7 @@ class RequestAuditRecordTest {
                 "getRemotePort", 40_001,
                 "getMethod", method,
                 "getRequestURI", path,
+                "getContextPath", "",
                 "getQueryString", query);
         return (HttpServletRequest) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {HttpServletRequest.class}, (proxy, called, arguments) -> {

@@ -103,7 +103,7 @@ final class Container implements AutoCloseable {
         host.setName(HOST);
         host.setErrorReportValveClass("");
         host.getPipeline().addValve(new MissingVersion());
-        host.getPipeline().addValve(new SecurityHeaders());
+        host.getPipeline().addValve(new HeaderValve());
         host.getPipeline().addValve(new ContainerErrors());
         host.getPipeline().addValve(new BackslashRoot());
         host.addChild(context);

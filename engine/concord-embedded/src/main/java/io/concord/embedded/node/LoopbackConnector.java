@@ -64,7 +64,7 @@ final class LoopbackConnector extends Connector {
                 }
             }
 
-            /** Replaces the default of {@link SecurityHeaders}, where JAX-RS would add a second line. */
+            /** Replaces the default of {@link HeaderValve}, where JAX-RS would add a second line. */
             @Override
             public void addHeader(String name, String value) {
                 if (name.equalsIgnoreCase("Cache-Control")) {
