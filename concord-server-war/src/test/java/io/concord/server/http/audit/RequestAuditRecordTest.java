@@ -85,12 +85,18 @@ class RequestAuditRecordTest {
 
     private HttpServletRequest request(String method, String path, String query) {
         var answers = Map.<String, Object>of(
-                "getRemoteAddr", "192.0.2.7",
-                "getRemotePort", 40_001,
-                "getMethod", method,
-                "getRequestURI", path,
-                "getContextPath", "",
-                "getQueryString", query);
+                "getRemoteAddr",
+                "192.0.2.7",
+                "getRemotePort",
+                40_001,
+                "getMethod",
+                method,
+                "getRequestURI",
+                path,
+                "getContextPath",
+                "",
+                "getQueryString",
+                query);
         return (HttpServletRequest) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {HttpServletRequest.class}, (proxy, called, arguments) -> {
                     var answer = answers.get(called.getName());
