@@ -1,15 +1,37 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         child.project.url.inherit.append.path="false"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.concord</groupId>
   <artifactId>concord</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Concord</name>
   <description>A strongly consistent, replicated key-value store for Java shops</description>
+  <url>${publish.homepage}</url>
 
+  <licenses>
+    <license>
+      <name>MIT</name>
+      <url>https://opensource.org/license/mit</url>
+    </license>
+  </licenses>
+
+  <developers>
+    <developer>
+      <name>${publish.developer.name}</name>
+      <email>${publish.developer.email}</email>
+    </developer>
+  </developers>
+
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${publish.scm.url}</url>
+    <connection>${publish.scm.connection}</connection>
+  </scm>
+
+  <!-- The libraries, and the modules that they contain. The profile "product" adds the others. -->
   <modules>
     <module>engine/concord-core</module>
     <module>engine/concord-raft</module>
@@ -28,17 +50,24 @@
     <module>integrations/concord-spring-integration-6</module>
     <module>integrations/concord-spring-integration</module>
     <module>integrations/concord-shedlock</module>
-    <module>integrations/concord-spring-sample</module>
-    <module>liberty-config/liberty-messages</module>
-    <module>liberty-config</module>
-    <module>clients/concord-cli</module>
-    <module>deploy</module>
-    <module>it-tests</module>
-    <module>it-tests/jcache-tck</module>
-    <module>benchmarks</module>
+    <module>concord-bom</module>
   </modules>
 
   <properties>
+    <!-- The version of Concord. A release sets it on the command line: docs/publishing.md. -->
+    <revision>0.1.0-SNAPSHOT</revision>
+    <!-- A module is published only if its pom sets this to false. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Some libraries have a jar with contract tests for it-tests. A release leaves it out. -->
+    <contract-tests.skip>false</contract-tests.skip>
+    <!-- The publisher sets these. The poms of a release leave out the empty ones. -->
+    <publish.homepage/>
+    <publish.scm.url/>
+    <publish.scm.connection/>
+    <publish.developer.name/>
+    <publish.developer.email/>
+    <flattened.pom>flattened-pom.xml</flattened.pom>
+
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -470,6 +499,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
+
     <pluginManagement>
       <plugins>
         <plugin>
@@ -519,6 +561,14 @@
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
+          <configuration>
+            <!-- The build does not download the Javadoc of other projects. -->
+            <detectJavaApiLink>false</detectJavaApiLink>
+            <detectLinks>false</detectLinks>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <notimestamp>true</notimestamp>
+            <bottom>Copyright The Concord authors. MIT licence.</bottom>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -691,10 +741,178 @@
           </execution>
         </executions>
       </plugin>
+      <!--
+        Writes the pom for repositories: without a parent, and with all versions resolved. It runs after the shade plugin, whose reduced
+        pom it reads.
+      -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.10.1</version>
+        <configuration>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <flattenedPomFilename>${flattened.pom}</flattenedPomFilename>
+          <updatePomFile>true</updatePomFile>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- The modules that a release of the libraries does not need. Every other build has them. -->
+    <profile>
+      <id>product</id>
+      <activation>
+        <property>
+          <name>!publish.url</name>
+        </property>
+      </activation>
+      <modules>
+        <module>integrations/concord-spring-sample</module>
+        <module>liberty-config/liberty-messages</module>
+        <module>liberty-config</module>
+        <module>clients/concord-cli</module>
+        <module>deploy</module>
+        <module>it-tests</module>
+        <module>it-tests/jcache-tck</module>
+        <module>benchmarks</module>
+      </modules>
+    </profile>
+    <!-- Deploys the libraries with sources and Javadoc: docs/publishing.md. -->
+    <profile>
+      <id>release</id>
+      <activation>
+        <property>
+          <name>publish.url</name>
+        </property>
+      </activation>
+      <properties>
+        <publish.id>concord</publish.id>
+        <altDeploymentRepository>${publish.id}::${publish.url}</altDeploymentRepository>
+        <!-- A build that fails uploads nothing. -->
+        <deployAtEnd>true</deployAtEnd>
+        <maven.install.skip>true</maven.install.skip>
+        <maven.test.skip>true</maven.test.skip>
+        <contract-tests.skip>true</contract-tests.skip>
+        <jacoco.skip>true</jacoco.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
+        <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
+        <doclint>all,-missing</doclint>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <configuration>
+              <pomElements>
+                <name>expand</name>
+                <description>expand</description>
+                <url>expand</url>
+                <scm>expand</scm>
+                <developers>expand</developers>
+              </pomElements>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licence-for-javadoc</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.javadoc.skip}</skip>
+                  <target>
+                    <copy file="${maven.multiModuleProjectDirectory}/LICENSE" todir="${project.build.directory}/reports/apidocs/META-INF"/>
+                  </target>
+                </configuration>
+              </execution>
+              <!-- Maven has no optional elements. Removes the empty ones, from the inside out, and the attributes for child poms. -->
+              <execution>
+                <id>unset-addresses</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                  <target>
+                    <property name="pom" value="${project.build.directory}/${flattened.pom}"/>
+                    <replaceregexp file="${pom}" encoding="UTF-8" flags="g" replace="" match="\s+child\.[a-z.]+=&quot;false&quot;"/>
+                    <replaceregexp file="${pom}" encoding="UTF-8" flags="g" replace="" match="\s*&lt;(url|connection|name|email)(\s*/>|>&lt;/\1>)"/>
+                    <replaceregexp file="${pom}" encoding="UTF-8" flags="g" replace=""
+                                   match="\s*(&lt;scm>\s*&lt;/scm>|&lt;developers>\s*&lt;developer>\s*&lt;/developer>\s*&lt;/developers>)"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- Uses the class path, because most libraries are automatic modules, which declare no requirements. -->
+              <legacyMode>true</legacyMode>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- After "release", because a signature must be made of the final pom. -->
+    <profile>
+      <id>sign</id>
+      <activation>
+        <property>
+          <name>gpg.keyname</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <configuration>
+              <skip>${maven.deploy.skip}</skip>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The tests that the default part leaves out, and the random tests with new seeds and many more cases. -->
     <profile>
       <id>long</id>

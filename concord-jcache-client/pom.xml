@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>concord-jcache-client</artifactId>
@@ -13,10 +13,14 @@
   <description>The client as a registered JCache provider (JSR 107), in one jar.</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <!-- All packages that the classes use, except java.*. ClientJarIT checks the list. -->
     <bundle.imports>javax.cache;javax.cache.configuration;javax.cache.event;javax.cache.expiry;javax.cache.integration;javax.cache.management;javax.cache.processor;javax.cache.spi;version="[1.1,2)",javax.management;javax.net.ssl,jakarta.servlet;resolution:=optional</bundle.imports>
     <!-- The jar with the classifier 'thin' only registers the provider. It fits beside concord-client on the module path. -->
     <thin.classes>${project.build.directory}/thin-classes</thin.classes>
+    <!-- The sources are those of concord-client, so the jar plugin packs them. -->
+    <maven.source.skip>true</maven.source.skip>
+    <client.sources>${project.build.directory}/client-sources</client.sources>
   </properties>
 
   <dependencies>
@@ -148,7 +152,7 @@
             </goals>
             <configuration>
               <classifier>sources</classifier>
-              <classesDirectory>${project.basedir}/../clients/concord-client/src/main/java</classesDirectory>
+              <classesDirectory>${client.sources}</classesDirectory>
               <archive combine.self="override"/>
             </configuration>
           </execution>
@@ -165,6 +169,27 @@
             </goals>
             <configuration>
               <outputDirectory>${thin.classes}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>sources</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${client.sources}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../clients/concord-client/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>${project.build.outputDirectory}</directory>
+                  <includes>
+                    <include>META-INF/LICENSE</include>
+                  </includes>
+                </resource>
+              </resources>
             </configuration>
           </execution>
           <execution>
@@ -205,11 +230,6 @@
           </sourceFileIncludes>
           <doclint>all,-missing</doclint>
           <failOnWarnings>true</failOnWarnings>
-          <!-- The build does not download the Javadoc of other projects. -->
-          <detectJavaApiLink>false</detectJavaApiLink>
-          <detectLinks>false</detectLinks>
-          <detectOfflineLinks>false</detectOfflineLinks>
-          <notimestamp>true</notimestamp>
         </configuration>
         <executions>
           <execution>

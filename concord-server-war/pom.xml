@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>concord-server-war</artifactId>
@@ -115,6 +115,13 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
     </resources>
     <plugins>
       <!-- Two processes, because the clusters in these tests mostly wait. -->
@@ -152,6 +159,15 @@
         <artifactId>maven-war-plugin</artifactId>
         <configuration>
           <failOnMissingWebXml>false</failOnMissingWebXml>
+          <webResources>
+            <resource>
+              <directory>${maven.multiModuleProjectDirectory}</directory>
+              <includes>
+                <include>LICENSE</include>
+              </includes>
+              <targetPath>META-INF</targetPath>
+            </resource>
+          </webResources>
           <!-- Removes classes from the WAR that no longer exist in the sources. -->
           <outdatedCheckPath>/</outdatedCheckPath>
           <!-- Also creates a jar with the classes, for Open Liberty's directory 'gate', the benchmarks and tests. -->

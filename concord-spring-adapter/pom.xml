@@ -5,12 +5,16 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>concord-spring-adapter</artifactId>
   <name>Concord Spring adapter</name>
   <description>A Spring CacheManager on Concord.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -138,7 +142,7 @@
             </goals>
             <!-- Creates the jar even if tests are skipped, because other modules depend on it. -->
             <configuration>
-              <skip>false</skip>
+              <skip>${contract-tests.skip}</skip>
             </configuration>
           </execution>
         </executions>

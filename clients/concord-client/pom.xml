@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -14,6 +14,7 @@
   <description>The Java client. It depends on the JDK only and registers no JCache provider.</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <!-- Two processes, because many tests wait for deadlines. -->
     <forkCount>2</forkCount>
   </properties>
@@ -124,6 +125,18 @@
             </goals>
           </execution>
         </executions>
+      </plugin>
+      <!-- The Javadoc of a release has only the API. -->
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <sourceFileIncludes>
+            <sourceFileInclude>io/concord/client/*.java</sourceFileInclude>
+            <sourceFileInclude>io/concord/client/config/*.java</sourceFileInclude>
+            <sourceFileInclude>io/concord/jcache/api/*.java</sourceFileInclude>
+          </sourceFileIncludes>
+          <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -14,6 +14,7 @@
   <description>The real server in the JVM of an application or a test.</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <!-- Where the jar has the server and its libraries. Only ServerClassLoader finds them there. -->
     <server.directory>${project.build.outputDirectory}/META-INF/concord-server</server.directory>
     <server.libraries>tomcat-embed-core,tomcat-embed-websocket,resteasy-core,resteasy-core-spi,jboss-logging,reactive-streams,jakarta.ws.rs-api,jakarta.annotation-api,jakarta.inject-api,jakarta.json-api,parsson,bucket4j_jdk17-core,nimbus-jose-jwt</server.libraries>
@@ -257,6 +258,16 @@
             </goals>
           </execution>
         </executions>
+      </plugin>
+      <!-- The Javadoc of a release has only the API. -->
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <sourceFileIncludes>
+            <sourceFileInclude>io/concord/embedded/*.java</sourceFileInclude>
+          </sourceFileIncludes>
+          <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
+        </configuration>
       </plugin>
     </plugins>
   </build>

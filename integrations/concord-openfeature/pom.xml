@@ -5,13 +5,17 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-openfeature</artifactId>
   <name>Concord OpenFeature provider</name>
   <description>Feature flags from the store, for the OpenFeature SDK.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -5,13 +5,17 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-shedlock</artifactId>
   <name>Concord for ShedLock</name>
   <description>A lock provider for ShedLock.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -61,7 +65,7 @@
             </goals>
             <!-- Creates the jar even if tests are skipped, because other modules depend on it. -->
             <configuration>
-              <skip>false</skip>
+              <skip>${contract-tests.skip}</skip>
             </configuration>
           </execution>
         </executions>

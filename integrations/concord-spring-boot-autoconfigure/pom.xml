@@ -5,13 +5,17 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-spring-boot-autoconfigure</artifactId>
   <name>Concord Spring Boot auto-configuration</name>
   <description>A cache manager and configuration from Concord for Spring Boot applications.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -246,11 +250,6 @@
         <configuration>
           <doclint>all,-missing</doclint>
           <failOnWarnings>true</failOnWarnings>
-          <!-- The build does not download the Javadoc of other projects. -->
-          <detectJavaApiLink>false</detectJavaApiLink>
-          <detectLinks>false</detectLinks>
-          <detectOfflineLinks>false</detectOfflineLinks>
-          <notimestamp>true</notimestamp>
         </configuration>
         <executions>
           <execution>

@@ -5,13 +5,17 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-spring-boot-starter</artifactId>
   <name>Concord Spring Boot starter</name>
   <description>Dependencies of a Spring Boot application that caches in Concord.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
 
   <dependencyManagement>
     <dependencies>

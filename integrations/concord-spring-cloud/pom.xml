@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -14,6 +14,7 @@
   <description>Service discovery and registration for Spring Cloud.</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
     <spring-cloud-gateway-4.version>4.3.5</spring-cloud-gateway-4.version>
   </properties>

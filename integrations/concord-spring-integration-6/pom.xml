@@ -5,10 +5,14 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>concord-spring-integration-6</artifactId>
   <name>Concord for Spring Integration 6</name>
   <description>The one interface of Spring Integration 7 that Concord's lock registry needs on version 6.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
 </project>

@@ -5,17 +5,13 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>concord-spring-sample</artifactId>
   <name>Concord Spring sample</name>
   <description>The Spring Boot application of the manual, whose instances share a cache.</description>
-
-  <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
-  </properties>
 
   <dependencyManagement>
     <dependencies>

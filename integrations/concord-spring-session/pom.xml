@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.concord</groupId>
     <artifactId>concord</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -14,6 +14,7 @@
   <description>HTTP sessions for Spring Session, with auto-configuration for Spring Boot.</description>
 
   <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
     <spring-session-3.version>3.5.7</spring-session-3.version>
   </properties>
 
@@ -311,7 +312,7 @@
             </goals>
             <!-- Creates the jar even if tests are skipped, because other modules depend on it. -->
             <configuration>
-              <skip>false</skip>
+              <skip>${contract-tests.skip}</skip>
             </configuration>
           </execution>
         </executions>

@@ -25,13 +25,19 @@ record OutsideProject(Path home, Path repository) {
      * @param directory an empty one for the copy and the repository
      */
     static OutsideProject copy(Path sources, List<String> modules, Path directory) throws IOException {
+        var project = copy(sources, directory);
+        project.install(modules);
+        return project;
+    }
+
+    /** Returns a copy whose local repository is empty. */
+    static OutsideProject copy(Path sources, Path directory) throws IOException {
         var project = new OutsideProject(directory.resolve("project"), directory.resolve("repository"));
         for (var file : files(sources)) {
             var target = project.home.resolve(sources.relativize(file));
             Files.createDirectories(target.getParent());
             Files.copy(file, target);
         }
-        project.install(modules);
         return project;
     }
 
@@ -68,14 +74,19 @@ record OutsideProject(Path home, Path repository) {
 
     /** Fills the repository with the jars of this build, and with the poms that they contain. */
     private void install(List<String> modules) throws IOException {
-        Files.copy(Clusters.projectHome().resolve("pom.xml"), place("concord", "pom"));
+        installPom(Clusters.projectHome().resolve("pom.xml"), "concord");
         for (var module : modules) {
             var jar = Modules.folder(module).resolve("target/" + module + "-" + VERSION + ".jar");
             Files.copy(jar, place(module, "jar"));
             try (var content = FileSystems.newFileSystem(jar)) {
-                Files.copy(content.getPath("META-INF/maven/io.concord", module, "pom.xml"), place(module, "pom"));
+                installPom(content.getPath("META-INF/maven/io.concord", module, "pom.xml"), module);
             }
         }
+    }
+
+    /** Writes the version into the pom, because Maven resolves the property only in a checkout. */
+    private void installPom(Path pom, String artifact) throws IOException {
+        Files.writeString(place(artifact, "pom"), Files.readString(pom).replace("${revision}", VERSION));
     }
 
     private Path place(String artifact, String extension) throws IOException {

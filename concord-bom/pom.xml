@@ -1,0 +1,112 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.concord</groupId>
+    <artifactId>concord</artifactId>
+    <version>${revision}</version>
+  </parent>
+
+  <artifactId>concord-bom</artifactId>
+  <packaging>pom</packaging>
+  <name>Concord BOM</name>
+  <description>The versions of Concord's libraries, and of no others.</description>
+
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-jcache-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-jcache-client</artifactId>
+        <version>${project.version}</version>
+        <classifier>thin</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-openfeature</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-shedlock</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-spring-adapter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-spring-boot-autoconfigure</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-spring-cloud</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-spring-integration</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-spring-integration-6</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
+        <artifactId>concord-spring-session</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <build>
+    <plugins>
+      <!-- Keeps the list above, and nothing that the parent manages or depends on. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <pomElements>
+            <dependencyManagement>interpolate</dependencyManagement>
+            <dependencies>remove</dependencies>
+          </pomElements>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
