@@ -147,6 +147,7 @@ class DoctorTest {
                         third(change("\"reachableVoters\":3", "\"reachableVoters\":2"), AS_IT_IS),
                         third(change("\"version\":\"1.0\"", "\"version\":\"1.1\""), AS_IT_IS),
                         third(AS_IT_IS, change("\"java\":", "\"failure\":\"disk\",\"java\":")),
+                        third(AS_IT_IS, change("\"java\":", "\"gaps\":[\"Add a bell.\"],\"java\":")),
                         third(AS_IT_IS, change(",\"roundTripMillis\":0.8,\"clockOffsetMillis\":0", "")),
                         third(
                                 AS_IT_IS,
