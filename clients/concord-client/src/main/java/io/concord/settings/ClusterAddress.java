@@ -17,9 +17,11 @@ import java.util.stream.Stream;
  *
  * <p>{@code concord://h1:9443,h2:9443/} means HTTPS, {@code concord+http://h1:9080,h2:9080/} plain HTTP. The default ports are
  * 9443 and 9080. Commas or semicolons separate the hosts. An IPv6 address must be the only host, because {@link URI} cannot hold
- * a list with one. The URI must not contain anything else, least of all a token: URIs end up in JMX names and logs.
+ * a list with one. A path, as in {@code concord://h1,h2/concord}, is the context root at all hosts. The URI must not contain
+ * anything else, least of all a token: URIs end up in JMX names and logs.
  *
- * @param endpoints at least one, without duplicates, in the order given, such as {@code https://h1:9443}
+ * @param endpoints at least one, without duplicates, in the order given, such as {@code https://h1:9443} or
+ *     {@code https://h1:9443/concord}
  */
 public record ClusterAddress(List<URI> endpoints) {
     private static final System.Logger LOG = System.getLogger(ClusterAddress.class.getName());
@@ -108,19 +110,19 @@ public record ClusterAddress(List<URI> endpoints) {
                     + "://host:port,host:port/ and set the token by property, file or variable");
         }
         requireNothingElse(uri);
-        return Arrays.stream(authority.split("[,;]", -1)).map(host -> endpoint(host, secure));
+        EndpointAddress.requirePath(uri);
+        return Arrays.stream(authority.split("[,;]", -1))
+                .map(host -> endpoint(host, secure, EndpointAddress.path(uri)));
     }
 
     private static void requireNothingElse(URI uri) {
-        var path = uri.getRawPath();
-        if (!(path == null || path.isEmpty() || path.equals("/"))
-                || uri.getRawQuery() != null
-                || uri.getRawFragment() != null) {
-            throw new IllegalArgumentException("a cluster address ends after its hosts; give settings as properties");
+        if (uri.getRawQuery() != null || uri.getRawFragment() != null) {
+            throw new IllegalArgumentException(
+                    "a cluster address ends after its hosts and its path; give settings as properties");
         }
     }
 
-    private static URI endpoint(String host, boolean secure) {
+    private static URI endpoint(String host, boolean secure, String path) {
         var matcher = HOST.matcher(host);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("'" + host + "' is not host or host:port");
@@ -130,6 +132,6 @@ public record ClusterAddress(List<URI> endpoints) {
         if (port < 1 || port > 65_535) {
             throw new IllegalArgumentException("the port of '" + host + "' is not between 1 and 65535");
         }
-        return URI.create((secure ? "https://" : "http://") + matcher.group("host") + ":" + port);
+        return URI.create((secure ? "https://" : "http://") + matcher.group("host") + ":" + port + path);
     }
 }

@@ -3,6 +3,7 @@ package io.concord.transport;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.SingleRequest;
+import io.concord.core.protocol.client.EndpointAddress;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -141,7 +142,7 @@ final class Handshake {
     private static String upgrade(URI endpoint, Optional<String> token, String key) {
         return String.join(
                 "\r\n",
-                "GET " + Routes.CONNECTION + " HTTP/1.1",
+                "GET " + EndpointAddress.path(endpoint) + Routes.CONNECTION + " HTTP/1.1",
                 "Host: " + endpoint.getRawAuthority(),
                 "Connection: Upgrade",
                 "Upgrade: websocket",

@@ -4,6 +4,7 @@ import io.concord.core.model.Limits;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchCodec;
+import io.concord.core.protocol.client.EndpointAddress;
 import io.concord.core.protocol.client.TransportFailure;
 import io.concord.settings.TransportSettings;
 import java.net.URI;
@@ -136,7 +137,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     /** Creates a request that carries the token. */
     static HttpRequest.Builder request(URI endpoint, String pathAndQuery, Optional<String> token) {
-        var request = HttpRequest.newBuilder(endpoint.resolve(pathAndQuery));
+        var request = HttpRequest.newBuilder(EndpointAddress.resolve(endpoint, pathAndQuery));
         token.ifPresent(given -> request.header("Authorization", "Bearer " + given));
         return request;
     }

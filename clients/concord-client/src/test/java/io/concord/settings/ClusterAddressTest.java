@@ -36,6 +36,20 @@ class ClusterAddressTest {
     }
 
     @Test
+    void the_path_of_a_uri_applies_to_all_its_hosts() {
+        assertThat(parse("concord://h1;h2:9444/apps/concord/").endpoints())
+                .containsExactly(
+                        URI.create("https://h1:9443/apps/concord"), URI.create("https://h2:9444/apps/concord"));
+    }
+
+    @Test
+    void each_address_of_a_list_has_its_own_path() {
+        assertThat(ClusterAddress.parse("http://h:1/n1,http://h:1/n1/,http://h:1/n2,http://h:1")
+                        .endpoints())
+                .containsExactly(URI.create("http://h:1/n1"), URI.create("http://h:1/n2"), URI.create("http://h:1"));
+    }
+
+    @Test
     void a_duplicate_host_is_one_endpoint() {
         assertThat(parse("concord://h1,h1:9443").endpoints()).hasSize(1);
     }
@@ -68,7 +82,11 @@ class ClusterAddressTest {
                 "concord://h1,,h2 | is not host",
                 "concord+http://concord_n1,concord_n2/ | has an underscore in its host name",
                 "concord://h1.-a/ | has no valid host name",
-                "concord://h1/cache | ends after its hosts",
+                "concord://h1//h2 | must be a context root",
+                "concord://h1/a/../b | must be a context root",
+                "concord://h1/concord,h2/concord | must be a context root",
+                "concord://h1/concord;token=x | must be a context root",
+                "concord://h1/concord/v1/ | must end before /v1",
                 "concord://h1?x=y | ends after its hosts"
             })
     void an_invalid_address_is_refused_with_the_reason(String uri, String reason) {

@@ -154,23 +154,20 @@ public final class AccessOptions {
         for (var uri : uris) {
             try {
                 EndpointAddress.requireHost(uri);
+                EndpointAddress.requirePath(uri);
             } catch (IllegalArgumentException e) {
                 throw CommandFailure.usage(String.valueOf(e.getMessage()));
             }
-            boolean plain = uri.getPath() == null
-                    || uri.getPath().isEmpty()
-                    || uri.getPath().equals("/");
             if (!("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))
-                    || !plain
                     || uri.getUserInfo() != null
                     || uri.getQuery() != null) {
-                throw CommandFailure.usage("endpoint '" + uri + "' is not of the form https://host:port");
+                throw CommandFailure.usage("endpoint '" + uri + "' is not of the form https://host:port[/path]");
             }
         }
         return uris;
     }
 
-    /** Returns whether these are endpoints of the profile. Its token is sent to no others. */
+    /** Returns whether these are endpoints of the profile. Its token is sent to no others, not even to another path. */
     private static boolean isOwn(List<URI> asked, SettingSource profile) {
         var own = parsed(profile.text("endpoints").orElse("")).stream()
                 .map(AccessOptions::root)
@@ -179,6 +176,6 @@ public final class AccessOptions {
     }
 
     private static URI root(URI endpoint) {
-        return endpoint.resolve("/");
+        return EndpointAddress.resolve(endpoint, "");
     }
 }

@@ -7,6 +7,7 @@ import io.concord.client.Concord;
 import io.concord.client.ConcordException;
 import io.concord.client.RefusedException;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.client.EndpointAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class JavaClient implements AutoCloseable {
     static String withPort(URI endpoint) {
         int standard = endpoint.getScheme().equals("https") ? HTTPS_PORT : HTTP_PORT;
         return endpoint.getScheme() + "://" + endpoint.getHost() + ":"
-                + (endpoint.getPort() < 0 ? standard : endpoint.getPort());
+                + (endpoint.getPort() < 0 ? standard : endpoint.getPort()) + EndpointAddress.path(endpoint);
     }
 
     private static Duration limited(Duration time, Duration max) {

@@ -1,6 +1,7 @@
 package io.concord.cli.remote;
 
 import io.concord.cli.console.CommandFailure;
+import io.concord.core.protocol.client.EndpointAddress;
 import io.concord.transport.PlainConnection;
 import io.concord.transport.PlainConnection.Plan;
 import io.concord.transport.Request;
@@ -10,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +108,7 @@ public final class RemoteCluster {
     /** Returns all endpoints in their order, beginning this many places after one of them. */
     private List<URI> endpointsFrom(URI one, int places) {
         var endpoints = new ArrayList<>(access.endpoints());
-        int place = endpoints.stream().map(RemoteCluster::originOf).toList().indexOf(originOf(one));
+        int place = endpoints.stream().map(RemoteCluster::rootOf).toList().indexOf(endpointOf(one, endpoints));
         Collections.rotate(endpoints, -places - place);
         return endpoints;
     }
@@ -120,14 +122,27 @@ public final class RemoteCluster {
     private RemoteAnswer whole(Request request, Plan plan) {
         RequestCheck.require(request);
         var response = connection.send(request, plan, new FailureReport(request, plan));
-        return new RemoteAnswer(originOf(response.uri()), response.statusCode(), response.headers(), response.body());
+        return new RemoteAnswer(
+                endpointOf(response.uri(), plan.endpoints()),
+                response.statusCode(),
+                response.headers(),
+                response.body());
     }
 
     private Plan among(List<URI> endpoints) {
         return new Plan(endpoints, access.timeout(), false);
     }
 
-    private static URI originOf(URI uri) {
-        return URI.create(uri.getScheme() + "://" + uri.getRawAuthority());
+    /** Returns the endpoint that an address belongs to, without a final slash. Behind a proxy, only their paths may differ. */
+    private static URI endpointOf(URI address, List<URI> endpoints) {
+        return endpoints.stream()
+                .map(RemoteCluster::rootOf)
+                .filter(root -> (address + "/").startsWith(root + "/"))
+                .max(Comparator.comparingInt(root -> root.toString().length()))
+                .orElse(address);
+    }
+
+    private static URI rootOf(URI endpoint) {
+        return EndpointAddress.resolve(endpoint, "");
     }
 }

@@ -172,13 +172,30 @@ class AccessOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"a", "a:1", "ftp://a:1", "http://a:1/path", "http://user@a:1", "http://a:1?x=1", "http://", "h t"
-            })
+    @ValueSource(strings = {"a", "a:1", "ftp://a:1", "http://user@a:1", "http://a:1?x=1", "http://", "h t"})
     void an_invalid_endpoint_is_refused(String text) {
         environment.put("CONCORD_ENDPOINTS", text);
 
         assertThatThrownBy(this::access).isInstanceOf(CommandFailure.class).hasMessageContaining("https://host:port");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://a:1//b:2", "http://a:1/concord/..", "http://a:1/a;b", "http://a:1/v1"})
+    void a_path_that_is_no_context_root_is_refused(String text) {
+        environment.put("CONCORD_ENDPOINTS", text);
+
+        assertThatThrownBy(this::access)
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageContaining("the path of an endpoint must");
+    }
+
+    @Test
+    void the_token_of_the_default_profile_is_not_sent_to_another_path_of_its_server() throws IOException {
+        profiles("default.endpoints=http://d:4/concord\ndefault.token=of.default");
+
+        assertThat(access("--endpoint", "http://d:4/concord/").token()).contains("of.default");
+        assertThat(access("--endpoint", "http://d:4/shop").token()).isEmpty();
+        assertThat(access("--endpoint", "http://d:4").token()).isEmpty();
     }
 
     @Test

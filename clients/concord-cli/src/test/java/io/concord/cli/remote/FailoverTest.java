@@ -183,6 +183,20 @@ class FailoverTest {
                 .hasPort(first.getPort());
     }
 
+    @Test
+    void endpoints_that_differ_only_in_their_paths_are_told_apart() {
+        var gateway = endpoints.answering(200, "{}");
+        var cluster = cluster(gateway.resolve("/n1/"), gateway.resolve("/n10"), gateway);
+
+        assertThat(cluster.send(Request.get("/v1/x")).endpoint()).isEqualTo(gateway.resolve("/n1"));
+        assertThat(cluster.openAfter(gateway.resolve("/n1/v1/x"), Request.get("/v1/x"))
+                        .uri())
+                .hasPath("/n10/v1/x");
+        assertThat(cluster.openAfter(gateway.resolve("/n10/v1/x"), Request.get("/v1/x"))
+                        .uri())
+                .hasPath("/v1/x");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {301, 404, 502, 503})
     void the_next_endpoint_is_asked_after_an_answer_that_is_not_from_concord(int status) {

@@ -1,9 +1,18 @@
 package io.concord.core.protocol.client;
 
 import java.net.URI;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.regex.Pattern;
 
-/** The rule for host names of endpoints, which is narrower than that of DNS and of container tools. */
+/**
+ * The rules for the host name and the path of an endpoint. The rule for host names is narrower than that of DNS and of container
+ * tools. The path is the context root of the server, such as {@code /concord}; all routes are below it.
+ */
 public final class EndpointAddress {
+    /** Has no comma and no semicolon, which separate the hosts of a cluster. */
+    private static final Pattern SEGMENT = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._~%-]+");
+
     private EndpointAddress() {}
 
     /**
@@ -19,5 +28,36 @@ public final class EndpointAddress {
                                     + " IP address, or another name of that host"
                             : "has no valid host name; write https://host:port"));
         }
+    }
+
+    /**
+     * Checks that the path of an address can be a context root.
+     *
+     * @throws IllegalArgumentException if it cannot; the message says why, but does not show the path, which may hold a secret
+     */
+    public static void requirePath(URI endpoint) {
+        var path = path(endpoint);
+        if (!Arrays.stream(path.split("/", -1)).skip(1).allMatch(SEGMENT.asMatchPredicate())) {
+            throw new IllegalArgumentException("the path of an endpoint must be a context root such as /concord:"
+                    + " names of letters, digits and '-._~' with one '/' between them");
+        }
+        if (path.endsWith("/v1")) {
+            throw new IllegalArgumentException("the path of an endpoint must end before /v1, which the client adds");
+        }
+    }
+
+    /** Returns the encoded path without a final slash. It is empty for a server without a context root. */
+    public static String path(URI endpoint) {
+        var path = Objects.requireNonNullElse(endpoint.getRawPath(), "");
+        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+    }
+
+    /**
+     * Returns the address of a route at an endpoint.
+     *
+     * @param target an encoded path that begins with a slash, and perhaps a query; empty for the endpoint without a final slash
+     */
+    public static URI resolve(URI endpoint, String target) {
+        return URI.create(endpoint.getScheme() + "://" + endpoint.getRawAuthority() + path(endpoint) + target);
     }
 }

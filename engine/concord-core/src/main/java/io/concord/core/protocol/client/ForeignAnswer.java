@@ -46,7 +46,10 @@ record ForeignAnswer(Effect effect, String text) {
         return switch (status) {
             case 404 ->
                 new ForeignAnswer(
-                        Effect.UNAVAILABLE, describe(status, "Concord has not started yet, or this is another server"));
+                        Effect.UNAVAILABLE,
+                        describe(
+                                status,
+                                "Concord has not started yet, or this is another server, or the endpoint lacks its context root (such as /concord)"));
             case 408, 425, 429 ->
                 new ForeignAnswer(
                         Effect.UNAVAILABLE, describe(status, "a proxy does not accept requests at the moment"));
