@@ -90,12 +90,18 @@ final class Runbook {
     private void read(List<String> lines) {
         var heading = "";
         List<String> open = null;
-        for (var line : lines) {
-            var title = HEADING.matcher(line);
+        int indent = 0;
+        for (var indented : lines) {
+            // A block in a numbered list is indented.
+            var line = open == null || indented.strip().equals("```")
+                    ? indented.strip()
+                    : indented.substring(Math.min(indent, indented.length()));
+            var title = HEADING.matcher(indented);
             if (open == null && title.matches()) {
                 heading = title.group(1);
             } else if (open == null && line.equals("```sh")) {
                 open = new ArrayList<>();
+                indent = indented.indexOf('`');
                 blocks.computeIfAbsent(heading, none -> new ArrayList<>()).add(open);
             } else if (line.equals("```")) {
                 open = null;

@@ -27,6 +27,8 @@ class RunbookTest {
                     "Upgrade, and restart", MachinesRunbookIT.class,
                     "Install", MachinesRunbookIT.class,
                     "The archive", ArchiveIT.class),
+            "docs/own-liberty.md",
+            Map.of("Install", OwnLibertyIT.class),
             "docs/containers.md",
             Map.of(
                     "Renew the tokens", ComposeRunbookIT.class,
