@@ -3,12 +3,21 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import io.concord.cli.dev.layout.FreePorts;
 import io.concord.client.Concord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,7 +51,7 @@ class OwnLibertyIT {
 
     @Test
     void three_members_run_beside_another_application_and_never_disturb_it() throws Exception {
-        createServers();
+        createServers(3);
         install();
         var n1 = servers.get(0);
         checkCluster(n1.shell);
@@ -63,8 +72,65 @@ class OwnLibertyIT {
         giveWrongSetting(servers.get(1));
     }
 
-    private void createServers() throws IOException {
-        var nodes = new FreePorts().nodes(3);
+    @Test
+    void a_server_with_open_metrics_and_tokens_of_its_own_shows_and_logs_nothing_of_concord() throws Exception {
+        createServers(1);
+        var server = servers.get(0);
+        server.shell.run(page.block("Install", 0));
+        server.shell.run(page.block("Install", 1));
+        var key = new RSAKeyGenerator(2048).generate();
+        var keyFile = Files.writeString(
+                root.resolve("provider.json"), key.toPublicJWK().toJSONString());
+        var lines = foundingLines(server).replaceAll(",n2=[^\"]*", "") + """
+        <featureManager><feature>mpJwt-2.1</feature><feature>mpOpenAPI-4.1</feature></featureManager>
+        <mpMetrics authentication="false"/>
+        <mpJwt id="staff" issuer="https://login.example.com" audiences="concord"/>
+        <variable name="mp.jwt.verify.publickey.location" value="%s"/>
+        """.formatted(keyFile);
+        var missing = "<mpJwt id=\"staff\" authFilterRef=\"withoutConcord\"/>";
+
+        server.start(lines);
+        await().atMost(Clusters.START_TIMEOUT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> server.log().contains(missing) && server.log().contains("CWWKF0011I"));
+        server.close();
+        server.start(lines + missing);
+        server.awaitStatus(READY, 200);
+
+        var forged = token(new RSAKeyGenerator(2048).generate());
+        checkPaths(server);
+        assertThat(server.get("/metrics", token(key)).body()).contains("concord_");
+        assertThat(server.get("/openapi").body()).doesNotContain("/v1/kv");
+        assertThat(server.get("/concord/openapi").statusCode()).isEqualTo(401);
+        assertThat(server.get("/concord/openapi", token(key)).body()).contains("/v1/kv");
+        assertThat(server.get("/concord/v1/kv", forged).statusCode()).isEqualTo(401);
+        assertThat(server.log()).doesNotContain(forged);
+
+        server.change(lines);
+        server.awaitStatus(READY, 200);
+        assertThat(server.shell
+                        .tryOut("CONCORD_TOKEN=" + token(key) + " " + CONCORD + "doctor --endpoint "
+                                + server.node.endpoint() + "/concord")
+                        .out())
+                .contains("protection", "withoutConcord");
+    }
+
+    private static String token(RSAKey key) throws JOSEException {
+        long now = Instant.now().getEpochSecond();
+        var claims = new JWTClaimsSet.Builder()
+                .issuer("https://login.example.com")
+                .audience("concord")
+                .subject("alice")
+                .claim("groups", List.of("concord-admin"))
+                .claim("iat", now)
+                .claim("exp", now + 600);
+        var token = new SignedJWT(new JWSHeader(JWSAlgorithm.RS256), claims.build());
+        token.sign(new RSASSASigner(key));
+        return token.serialize();
+    }
+
+    private void createServers(int count) throws IOException {
+        var nodes = new FreePorts().nodes(count);
         var shell = new OperatorShell(root, programs);
         for (int i = 0; i < nodes.size(); i++) {
             shell.replace(":" + (FIRST_HTTP_PORT + i), ":" + nodes.get(i).httpPort());

@@ -87,8 +87,16 @@ final class OwnServer implements AutoCloseable {
 
     /** Sends a request without a token. */
     HttpResponse<String> get(String path) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(node.endpoint() + path)).timeout(Duration.ofSeconds(30));
-        return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return send(HttpRequest.newBuilder(URI.create(node.endpoint() + path)));
+    }
+
+    HttpResponse<String> get(String path, String token) throws IOException, InterruptedException {
+        return send(
+                HttpRequest.newBuilder(URI.create(node.endpoint() + path)).header("Authorization", "Bearer " + token));
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return HTTP.send(request.timeout(Duration.ofSeconds(30)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
     void awaitStatus(String path, int status) {
