@@ -119,6 +119,18 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
         return consensus;
     }
 
+    /** See {@link Replica#replay}. Only before {@link #start}, which otherwise does the same in the background. */
+    public void replay() {
+        replica.replay();
+    }
+
+    /** Makes the replica's thread fail as soon as it starts, as if it had met this failure of {@link #replay} itself. */
+    public void failAtStart(RuntimeException failure) {
+        thread.execute((member, now) -> {
+            throw failure;
+        });
+    }
+
     public void start() {
         // Start the threads now: if the system runs out of threads later, the member must keep running.
         background.prestartAllCoreThreads();

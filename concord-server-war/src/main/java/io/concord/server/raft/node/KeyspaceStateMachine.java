@@ -27,16 +27,19 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     private final Formats formats;
     private final AppliedTime time;
     private final LongConsumer applyNanos;
+    private final HeapGuard heap;
     private final Replies replies;
     private long timeMillis;
     private int formatLevel = FormatLevel.FIRST;
 
-    KeyspaceStateMachine(Keyspace keyspace, Formats formats, AppliedTime time, LongConsumer applyNanos) {
+    KeyspaceStateMachine(
+            Keyspace keyspace, Formats formats, AppliedTime time, LongConsumer applyNanos, HeapGuard heap) {
         this.keyspace = keyspace;
         this.formats = formats;
         this.replies = new Replies(formats.versions());
         this.time = time;
         this.applyNanos = applyNanos;
+        this.heap = heap;
     }
 
     @Override
@@ -54,6 +57,7 @@ final class KeyspaceStateMachine implements TimedStateMachine {
         var command = length == data.length ? data : Arrays.copyOfRange(data, offset, offset + length);
         var reply = keyspace.apply(timeMillis, formats.decoder().apply(command)).reply();
         applyNanos.accept(System.nanoTime() - start);
+        heap.loaded(length);
         return answers ? replies.answer(reply, formatLevel) : null;
     }
 
@@ -87,7 +91,7 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     /** Needs an input that is an {@link InputStream}, too, as those of the JDK and of JGroups are. */
     @Override
     public void readContentFrom(DataInput in) throws IOException {
-        keyspace.restore((InputStream) in, formats.versions());
+        heap.during(() -> keyspace.restore(heap.counting((InputStream) in), formats.versions()));
         time.applied(keyspace.view().timeMillis());
     }
 

@@ -79,6 +79,7 @@ public final class RaftNode implements AutoCloseable {
     private final FailStop failStop = new FailStop(this::stopServing);
     private final PauseWatch pauses = new PauseWatch(System::nanoTime);
     private final AppliedTime time;
+    private final HeapGuard heap;
     private final Keyspace keyspace = new Keyspace();
 
     /**
@@ -140,7 +141,8 @@ public final class RaftNode implements AutoCloseable {
         this.threads = new RaftThreads(config.requestsInFlightMax());
         this.events = new NodeEvents(config.nodeId());
         this.digests = new DigestWatch(config.nodeId(), this::majority, this::isVoter, this::report, this::exclude);
-        var store = new KeyspaceStateMachine(keyspace, formats, time, times.applyNanos());
+        this.heap = new HeapGuard(config, storage);
+        var store = new KeyspaceStateMachine(keyspace, formats, time, times.applyNanos(), heap);
         var opened = open(store, formats, times);
         this.member = opened.member();
         this.cluster = cluster(version, formats.versions().newestLevel());
@@ -192,13 +194,15 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Connects to the members that can be reached; does not wait for a leader.
+     * Applies the log and connects to the members that can be reached; does not wait for a leader.
      *
-     * @throws NodeStartException if the node cannot connect, for example because its port is taken
+     * @throws NodeStartException if the heap is too small for the log, or if the node cannot connect, for example because its
+     *     port is taken
      */
     public void start() {
-        member.start();
         try {
+            replay();
+            member.start();
             network.connect();
         } catch (NodeStartException e) {
             close();
@@ -250,6 +254,20 @@ public final class RaftNode implements AutoCloseable {
         } catch (RuntimeException e) {
             storage.close();
             throw e;
+        }
+    }
+
+    /** Applies the committed entries on the starting thread, so that a heap that is too small refuses the start. */
+    private void replay() {
+        if (storage.wasEmpty()) {
+            return;
+        }
+        try {
+            heap.during(member::replay);
+        } catch (NodeStartException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            member.failAtStart(e);
         }
     }
 

@@ -39,14 +39,18 @@ final class ChildNode {
      * @param log receives everything that the process prints except its answers
      */
     static ChildNode start(List<String> arguments, Path log) throws IOException {
+        return start(List.of("-Xmx256m", "-XX:+UseSerialGC"), arguments, log);
+    }
+
+    /** Like the method above, with these options for the heap and the garbage collector. */
+    static ChildNode start(List<String> memoryOptions, List<String> arguments, Path log) throws IOException {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
-                NodeProcess.class.getName()));
+                System.getProperty("java.class.path")));
+        command.addAll(memoryOptions);
+        command.add(NodeProcess.class.getName());
         command.addAll(arguments);
         var process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))

@@ -56,6 +56,7 @@ class RaftControlTest {
                 }
             }
         };
+        var config = TestNodes.config("n1", TestNodes.ports(1), "raft-control");
         var opened = MemberNetwork.NONE.open(
                 new MemberSetup(
                         storage,
@@ -66,10 +67,15 @@ class RaftControlTest {
                         threads.completions(),
                         failStop,
                         observer),
-                new KeyspaceStateMachine(keyspace, Formats.CURRENT, new AppliedTime(missed -> {}), nanos -> {}));
+                new KeyspaceStateMachine(
+                        keyspace,
+                        Formats.CURRENT,
+                        new AppliedTime(missed -> {}),
+                        nanos -> {},
+                        new HeapGuard(config, storage)));
         member = opened.member();
         var cluster = new RaftCluster(
-                TestNodes.config("n1", TestNodes.ports(1), "raft-control"),
+                config,
                 member::status,
                 id -> Optional.empty(),
                 keyspace,

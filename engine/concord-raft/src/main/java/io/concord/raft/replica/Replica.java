@@ -84,6 +84,12 @@ public final class Replica {
         this.status = statusNow();
     }
 
+    /** Applies the entries that are known to be committed, without waiting for the first {@link #settle}. Sends nothing. */
+    public void replay() {
+        apply();
+        status = statusNow();
+    }
+
     public void receive(Envelope envelope, long now) {
         consensus.receive(envelope, now);
         for (var piece : consensus.outbox().takeChunks()) {
