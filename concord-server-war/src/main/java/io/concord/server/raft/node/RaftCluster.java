@@ -11,6 +11,7 @@ import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterStatus;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.MemberStatus;
+import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Comparator;
@@ -29,6 +30,8 @@ import java.util.function.Supplier;
 
 /** This node's knowledge of the cluster: from its replica, from the group's view, and from the reports of the members. */
 final class RaftCluster implements Cluster, Quorum {
+    private static final System.Logger LOG = System.getLogger(RaftCluster.class.getName());
+
     /** The age up to which a report counts as current; members report twice a second. */
     private static final long REPORT_NANOS_MAX = 5_000_000_000L;
 
@@ -92,14 +95,23 @@ final class RaftCluster implements Cluster, Quorum {
     }
 
     /**
-     * Records the group's view.
+     * Records the group's view, and logs the members that were lost or have returned.
      *
      * @param formatLevels the other members in the view, with the highest format level that each reads
      */
     void connected(Map<String, Integer> formatLevels) {
         for (var id : formatLevels.keySet()) {
-            if (!connected.containsKey(id)) {
-                visits.merge(id, 1L, Long::sum);
+            if (!connected.containsKey(id) && visits.merge(id, 1L, Long::sum) > 1) {
+                LOG.log(Level.INFO, "{0} reaches member {1} again", config.nodeId(), id);
+            }
+        }
+        for (var id : connected.keySet()) {
+            if (!formatLevels.containsKey(id)) {
+                LOG.log(
+                        Level.WARNING,
+                        "{0} has lost member {1}, which has stopped or does not answer",
+                        config.nodeId(),
+                        id);
             }
         }
         connected = Map.copyOf(formatLevels);

@@ -89,7 +89,7 @@ public final class ClusterChannel {
     private static JChannel build(NodeConfig config) throws Exception {
         var file = new StackFile(config);
         try (var stack = file.open()) {
-            var channel = new JChannel(stack).name(config.nodeId());
+            var channel = ProtocolLog.channel(stack).name(config.nodeId());
             try {
                 // First, because the other check would blame the configuration for an address that JGroups has chosen.
                 if (file.listensAsConfigured()) {

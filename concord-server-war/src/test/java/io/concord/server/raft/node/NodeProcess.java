@@ -8,6 +8,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.state.KeyspaceView;
 import io.concord.raft.storage.FakeDisk;
 import io.concord.server.TestWrites;
+import io.concord.server.config.ClusterTls;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.service.Deadline;
@@ -19,9 +20,11 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -60,12 +63,24 @@ final class NodeProcess {
                 id, ports.stream().map(String::valueOf).collect(Collectors.joining(",")), directory, disk.name());
     }
 
+    /** Returns further arguments, for a node with TLS. */
+    static List<String> arguments(ClusterTls tls) {
+        return List.of(
+                tls.keystore().toString(),
+                tls.keystorePassword(),
+                tls.truststore().toString(),
+                tls.truststorePassword());
+    }
+
     public static void main(String[] arguments) throws IOException {
         var output = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
         // JGroups prints to System.out, which must contain only answers.
         System.setOut(System.err);
         var ports = Stream.of(arguments[1].split(",", -1)).map(Integer::valueOf).toList();
-        var config = TestNodes.config(arguments[0], ports, arguments[2]);
+        var tls = arguments.length > 4
+                ? Optional.of(new ClusterTls(Path.of(arguments[4]), arguments[5], Path.of(arguments[6]), arguments[7]))
+                : Optional.<ClusterTls>empty();
+        var config = TestNodes.config(arguments[0], ports, arguments[2], TestNodes.STACK, tls);
         var node = node(config, DiskKind.valueOf(arguments[3]));
         node.start();
         new NodeProcess(node, output).serve();

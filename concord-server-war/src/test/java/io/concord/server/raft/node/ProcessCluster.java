@@ -3,6 +3,7 @@ package io.concord.server.raft.node;
 import static java.util.function.Predicate.not;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.server.TestAuthority;
 import io.concord.server.raft.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ final class ProcessCluster implements AutoCloseable {
     private final List<Integer> ports;
     private final List<String> ids;
     private final Map<String, ChildNode> running = new LinkedHashMap<>();
+    private final Map<String, List<String>> tlsArguments = new HashMap<>();
 
     /** @param directory under {@code target}; it is emptied */
     ProcessCluster(String directory, int size, NodeProcess.DiskKind disk) throws IOException {
@@ -40,11 +42,24 @@ final class ProcessCluster implements AutoCloseable {
         return ids;
     }
 
+    /** Makes the nodes that start from now on use TLS. */
+    void useTls() {
+        var authority = new TestAuthority("ours");
+        for (var id : ids) {
+            var certificates = authority.certificates(Path.of("target", directory, "tls"), id, authority);
+            tlsArguments.put(id, NodeProcess.arguments(certificates));
+        }
+    }
+
     void start(String id) throws IOException {
-        running.put(
-                id,
-                ChildNode.start(
-                        NodeProcess.arguments(id, ports, directory, disk), Path.of("target", directory, id + ".log")));
+        var arguments = new ArrayList<>(NodeProcess.arguments(id, ports, directory, disk));
+        arguments.addAll(tlsArguments.getOrDefault(id, List.of()));
+        running.put(id, ChildNode.start(arguments, log(id)));
+    }
+
+    /** Returns the file with everything that the processes of a node have logged. */
+    Path log(String id) {
+        return Path.of("target", directory, id + ".log");
     }
 
     /** Starts the nodes that do not run, and waits until all follow a leader. */

@@ -27,7 +27,6 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
-import org.jgroups.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,9 +91,6 @@ class StrangerProcessTest {
 
     @BeforeEach
     void start() {
-        // JGroups logs to java.util.logging, as in the server. By default it finds another log library here, which is
-        // silent.
-        LogFactory.useJdkLogger(true);
         transportLogs.forEach(log -> log.addHandler(warnings));
         MEMBERS.forEach(id -> cluster.start(id, config -> TestNodes.withElectionTimeout(config, ELECTION_TIMEOUT)));
         NodeCluster.put(cluster.leader(), "before", "ours");
@@ -107,7 +103,6 @@ class StrangerProcessTest {
         }
         cluster.close();
         transportLogs.forEach(log -> log.removeHandler(warnings));
-        LogFactory.useJdkLogger(false);
     }
 
     @ParameterizedTest
