@@ -34,6 +34,7 @@ final class BackupSalvageCommand extends ResultCommand {
     @Option(
             names = "--decided-only",
             description = "Leave out log entries that the node did not know to be committed."
+                    + " This can leave out acknowledged writes, above all after a power loss."
                     + " The default is to include them and to list what they changed.")
     private boolean decidedOnly;
 
@@ -44,7 +45,20 @@ final class BackupSalvageCommand extends ResultCommand {
         var header = stored.header(state, version(), System.currentTimeMillis());
         var made = new NewBackup(directory, null).write(file -> state.backUp(Channels.newOutputStream(file), header));
         print(made, decidedOnly ? List.of() : stored.undecided());
+        if (decidedOnly) {
+            warnOfLeftOut(stored.undecided().size());
+        }
         return ExitCodes.OK;
+    }
+
+    private void warnOfLeftOut(int changes) {
+        if (changes > 0) {
+            terminal()
+                    .warn(
+                            "--decided-only has left out " + changes + (changes == 1 ? " change" : " changes")
+                                    + " that the cluster may have acknowledged. A node learns of a commit late, and forgets the"
+                                    + " newest commits in a power loss. Salvage without the option to keep and list all changes.");
+        }
     }
 
     private StoredState read() {

@@ -143,7 +143,7 @@ class SalvageTest {
     }
 
     @Test
-    void undecided_changes_can_be_left_out() throws IOException {
+    void undecided_changes_can_be_left_out_with_a_warning() throws IOException {
         try (var storage = storage()) {
             write(storage, put("alice", "1"), put("bob", "2"), put("carol", "3"));
             storage.committed(2);
@@ -153,6 +153,19 @@ class SalvageTest {
 
         assertThat(salvaged.getInt("entries")).isEqualTo(2);
         assertThat(salvaged.getJsonArray("undecided")).isEmpty();
+        assertThat(err.toString()).contains("left out 1 change that the cluster may have acknowledged", "power loss");
+    }
+
+    @Test
+    void there_is_no_warning_if_nothing_is_left_out() throws IOException {
+        try (var storage = storage()) {
+            write(storage, put("alice", "1"));
+            storage.committed(1);
+        }
+
+        salvage("--decided-only");
+
+        assertThat(err.toString()).isEmpty();
     }
 
     @Test
