@@ -16,7 +16,7 @@ x-environment: &environment
   MP_JWT_VERIFY_PUBLICKEY_LOCATION: ${MP_JWT_VERIFY_PUBLICKEY_LOCATION:-file:/run/secrets/token-key.pem}
 
 x-node: &node
-  image: ${CONCORD_IMAGE:-concord:0.1.0}
+  image: ${CONCORD_IMAGE:-concord:0.1.0-SNAPSHOT}
   build:
     context: ../..
     dockerfile: deploy/container/Containerfile

@@ -8,7 +8,7 @@ replicas: 3
 image:
   # The image in your registry, for example registry.example/concord.
   repository: concord
-  tag: 0.1.0
+  tag: 0.1.0-SNAPSHOT
   # For example sha256:... Overrides the tag.
   digest: ""
   pullPolicy: IfNotPresent

@@ -10,7 +10,7 @@ metadata:
   labels:
     app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
 spec:
   podSelector:
     matchLabels:
@@ -71,7 +71,7 @@ metadata:
   labels:
     app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
 spec:
   maxUnavailable: 1
   selector:
@@ -89,7 +89,7 @@ metadata:
   labels:
     app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
 data:
   CONCORD_CLUSTER_NAME: "concord"
   CONCORD_CLUSTER_MEMBERS: "concord-0,concord-1,concord-2"
@@ -111,7 +111,7 @@ metadata:
   labels:
     app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -133,7 +133,7 @@ metadata:
   labels:
     app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
 spec:
   type: ClusterIP
   selector:
@@ -153,7 +153,7 @@ metadata:
   labels:
     app.kubernetes.io/name: concord
     app.kubernetes.io/instance: concord
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
 spec:
   replicas: 3
   serviceName: concord-members
@@ -178,7 +178,7 @@ spec:
       labels:
         app.kubernetes.io/name: concord
         app.kubernetes.io/instance: concord
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -210,7 +210,7 @@ spec:
               app.kubernetes.io/instance: concord
       containers:
         - name: concord
-          image: "concord:0.1.0"
+          image: "concord:0.1.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

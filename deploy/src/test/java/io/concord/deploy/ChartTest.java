@@ -102,6 +102,23 @@ class ChartTest {
         assertThat(Project.text(Project.COMPOSE)).contains("concord:" + Project.version() + "}");
     }
 
+    @Test
+    void the_manual_names_the_archive_and_the_image_that_the_build_creates() throws IOException {
+        for (var file : List.of(
+                "docs/machines.md",
+                "docs/containers.md",
+                "docs/kubernetes.md",
+                "deploy/container/Containerfile",
+                "deploy/compose/.env.example")) {
+            var text = Project.text(Project.HOME.resolve(file)).replace(".tar.gz", "");
+
+            assertThat(Project.matches("concord[-:](\\d+\\.\\d[\\w.-]+)", text))
+                    .as(file)
+                    .extracting(name -> name.group(1))
+                    .containsOnly(Project.version());
+        }
+    }
+
     private static List<String> lines(String text) {
         return text.lines().toList();
     }

@@ -43,7 +43,19 @@ class ContainerfileTest {
         }
     }
 
-    /** The releases of the base image leave the registry after a while, so its Open Liberty is replaced. */
+    @Test
+    void the_image_runs_the_java_that_builds_and_tests_it() {
+        assertThat(recipe)
+                .containsPattern("(?m)^ARG BUILD_IMAGE=\\S+/eclipse-temurin:17-jdk")
+                .containsPattern("(?m)^ARG RUNTIME_IMAGE=\\S+/eclipse-temurin:17-jre");
+    }
+
+    @Test
+    void the_image_contains_the_licences_and_the_list_of_components() {
+        assertThat(recipe).contains("COPY --from=build /src/deploy/target/concord/licences/ /opt/concord/licences/\n");
+    }
+
+    /** The base image for OpenJ9 has an Open Liberty of its own, which is replaced. */
     @Test
     void the_image_contains_the_open_liberty_that_the_build_tests_with() {
         assertThat(recipe)

@@ -45,9 +45,9 @@ final class Project {
         }
     }
 
-    /** Returns the version of the product, which is also the tag of its images. */
+    /** Returns the version of the product, which is also that of its archive, its image and its chart. */
     static String version() throws IOException {
-        return matches("<version>([\\d.]+)-SNAPSHOT</version>", text(HOME.resolve("pom.xml")))
+        return matches("^ {2}(?:<version>| {2}<revision>)(\\d[^<]*)<", text(HOME.resolve("pom.xml")))
                 .get(0)
                 .group(1);
     }

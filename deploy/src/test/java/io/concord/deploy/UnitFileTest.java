@@ -46,6 +46,12 @@ class UnitFileTest {
     }
 
     @Test
+    void the_manual_asks_for_the_systemd_that_knows_the_directory_of_credentials() throws IOException {
+        assertThat(unit).contains("=%d/", "systemd 251 or newer");
+        assertThat(Project.text(Project.HOME.resolve("docs/machines.md"))).contains("systemd 251 or newer");
+    }
+
+    @Test
     void the_unit_runs_the_same_script_as_the_image_and_allows_time_to_hand_over() {
         assertThat(unit)
                 .contains(

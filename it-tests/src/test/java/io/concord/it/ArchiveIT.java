@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class ArchiveIT {
     private static final long BYTES_MAX = 75_000_000;
-    private static final String DOCUMENTED = "concord-0.1.0";
 
     /** 20 MiB in blocks of 512 bytes: more than a file of the log has. */
     private static final int FILE_BLOCKS_MAX = 40_960;
@@ -30,20 +29,19 @@ class ArchiveIT {
     private static final String SNAPSHOT = "/v1/cluster/snapshot?timeout=20s";
 
     private final Path directory = Clusters.emptied("archive");
-    private final Path release =
-            directory.resolve(Archive.file().getFileName().toString().replace(".tar.gz", ""));
+    private final String name = Archive.file().getFileName().toString().replace(".tar.gz", "");
+    private final Path release = directory.resolve(name);
     private final OperatorShell shell;
 
     ArchiveIT() throws IOException {
         Files.createDirectories(directory);
-        Files.createLink(directory.resolve(DOCUMENTED + ".tar.gz"), Archive.file());
-        shell = new OperatorShell(directory, new StandIns(directory.resolve("programs")))
-                .replace(DOCUMENTED + "/", release.getFileName() + "/");
+        Files.createLink(directory.resolve(name + ".tar.gz"), Archive.file());
+        shell = new OperatorShell(directory, new StandIns(directory.resolve("programs")));
     }
 
     @AfterEach
     void stop() throws IOException {
-        shell.tryOut(DOCUMENTED + "/bin/concord dev stop");
+        shell.tryOut(name + "/bin/concord dev stop");
     }
 
     @Test
@@ -62,9 +60,8 @@ class ArchiveIT {
                 .doesNotContain("password=");
         shell.run(
                 steps.get(1).get(1) + " --nodes 1 --http-port " + ports.http() + " --cluster-port " + ports.cluster());
-        shell.run("eval \"$(" + DOCUMENTED + "/bin/concord dev env)\"; " + DOCUMENTED
-                + "/bin/concord put greeting hello");
-        shell.run(DOCUMENTED + "/bin/concord dev stop");
+        shell.run("eval \"$(" + name + "/bin/concord dev env)\"; " + name + "/bin/concord put greeting hello");
+        shell.run(name + "/bin/concord dev stop");
         assertThat(release.resolve(".concord/nodes/n1/console.log"))
                 .content()
                 .as("messages about missing features")
@@ -82,12 +79,67 @@ class ArchiveIT {
         assertThat(Files.readString(console)).contains("Concord does not start", "concord.node.id");
     }
 
+    @Test
+    void the_recipe_runs_one_node_that_keeps_its_data() throws Exception {
+        var node = new FreePorts().nodes(1).get(0);
+        var steps = Runbook.of("docs/machines.md").blocks("One node");
+        shell.run("tar -xzf " + name + ".tar.gz");
+        var readme = Files.readString(release.resolve("README.txt"));
+        assertThat(steps).allSatisfy(block -> assertThat(readme).contains(block));
+        var inside =
+                shell.in(release).replace("n1=127.0.0.1:7800", node.member()).replace(":9080", ":" + node.httpPort());
+        inside.run("export CONCORD_HTTP_PORT=" + node.httpPort() + " CONCORD_HTTPS_PORT=" + node.httpsPort());
+        inside.run(steps.get(0).get(0));
+
+        var first = whileServing(inside, "env " + steps.get(0).get(1), node, steps.get(1));
+        var later = whileServing(inside, "bin/concord server", node, List.of("bin/concord get greeting"));
+
+        assertThat(first).contains("hello");
+        assertThat(later).contains("hello");
+    }
+
+    @Test
+    void the_archive_has_the_manual_the_licences_and_the_files_for_another_open_liberty() throws Exception {
+        shell.run("tar -xzf " + name + ".tar.gz");
+
+        assertThat(List.of(
+                        "LICENSE",
+                        "manual/README.md",
+                        "manual/docs/machines.md",
+                        "manual/deploy/prometheus/concord-alerts.yaml",
+                        "own-liberty/concord/concord.xml",
+                        "licences/open-liberty/NOTICES"))
+                .allSatisfy(file -> assertThat(release.resolve(file)).isNotEmptyFile());
+        assertThat(release.resolve("licences/components.cdx.json"))
+                .content()
+                .contains(
+                        "pkg:maven/org.jgroups/jgroups@",
+                        "pkg:maven/info.picocli/picocli@",
+                        "pkg:maven/org.apache.tomcat.embed/tomcat-embed-core@",
+                        "pkg:npm/preact@",
+                        "pkg:maven/io.openliberty/openliberty-runtime@");
+    }
+
+    /** Starts a node, runs commands as soon as it is ready, stops it, and returns what the last command printed. */
+    private static String whileServing(OperatorShell shell, String start, NodeLayout node, List<String> commands)
+            throws IOException {
+        var server = shell.start(start);
+        try {
+            var probe = new HealthProbe();
+            await().atMost(Clusters.START_TIMEOUT).until(() -> probe.check(node).phase() == NodeHealth.Phase.READY);
+            return shell.run(commands);
+        } finally {
+            server.destroy();
+            await().atMost(Clusters.START_TIMEOUT).until(() -> !server.isAlive());
+        }
+    }
+
     /** Simulates a disk on which the log fits, but no snapshot, by limiting the size of files that the node may write. */
     @Test
     void a_node_runs_from_the_archive_and_goes_on_when_its_snapshot_does_not_fit() throws Exception {
         var node = new FreePorts().nodes(1).get(0);
         var client = new Client(node.endpoint(), null);
-        shell.run("tar -xzf " + DOCUMENTED + ".tar.gz");
+        shell.run("tar -xzf " + name + ".tar.gz");
         var server = startWithLimitedFiles(node);
         try {
             var probe = new HealthProbe();

@@ -46,7 +46,7 @@ class KubernetesRunbookIT {
         Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rwx------"));
         Runbook.copyDeploy(keys);
         shell.replace("bin/concord ", project.resolve("bin/concord") + " ");
-        programs.program("podman", arguments -> assertThat(arguments).startsWith("push", "concord:0.1.0"));
+        programs.program("podman", arguments -> assertThat(arguments).startsWith("push", "concord:0.1.0-SNAPSHOT"));
         programs.program("helm", this::helm);
         programs.program("kubectl", this::kubectl);
         var names = IntStream.range(0, MOST).mapToObj(i -> "concord-" + i).toList();

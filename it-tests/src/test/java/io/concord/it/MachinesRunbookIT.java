@@ -301,7 +301,7 @@ class MachinesRunbookIT {
 
     private OperatorShell shell(Path directory) throws IOException {
         return new OperatorShell(directory, programs)
-                .replace("concord-0.1.0.tar.gz", Archive.file().toString());
+                .replace("concord-0.1.0-SNAPSHOT.tar.gz", Archive.file().toString());
     }
 
     private SystemdMachine machine(String id) {
