@@ -167,6 +167,8 @@ test("secrets and sessions are not read until the user asks", async ({ page, sto
     await store.put("config/db.password", "hunter2");
     await store.put("config/API_KEY", "hunter3");
     await store.put("sessions/4711", "hunter4");
+    await store.request("PUT", "/v1/namespaces/sessions");
+    await store.put("4711", "in a cache", { namespace: "sessions" });
     const answers: Promise<string>[] = [];
     page.on("requestfinished", (request) => {
         if (request.url().includes("/v1/kv"))
@@ -181,7 +183,7 @@ test("secrets and sessions are not read until the user asks", async ({ page, sto
     await page.getByRole("link", { name: "API_KEY" }).click();
     await expect(button(page, "Show the value")).toBeVisible();
 
-    for (const route of [folderAt("sessions/"), "#/entries?prefix=&search=hunter"]) {
+    for (const route of [folderAt("sessions/"), "#/entries?namespace=sessions", "#/entries?prefix=&search=hunter"]) {
         await page.goto(store.address(route));
         await expect(button(page, "Show the sessions")).toBeVisible();
         await expect(page.getByText("4711")).toHaveCount(0);

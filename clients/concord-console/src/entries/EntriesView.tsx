@@ -1,5 +1,6 @@
 import { Search } from "lucide-preact";
 import { nameOf, usePermissions } from "../session/permissions";
+import { Concealed, isSession } from "../ui/Concealed";
 import { Empty } from "../ui/Notice";
 import { go, href, useRoute } from "../ui/route";
 import { EntryPanel } from "./EntryPanel";
@@ -42,7 +43,9 @@ export function EntriesView() {
             </div>
             <div class="browser">
                 <nav class="card tree optional" aria-label="Tree of entries">
-                    <Tree key={place.namespace} prefix="" selected={place} />
+                    <Concealed key={place.namespace} when={isSession(`${place.namespace}/`)} what="keys">
+                        <Tree prefix="" selected={place} />
+                    </Concealed>
                 </nav>
                 {panel()}
             </div>

@@ -68,7 +68,7 @@ export function FolderPanel(folder: { namespace: string; prefix: string }) {
                                 "Create an entry, or import a file. A key with slashes, such as config/shop/limit, makes its folders."}
                         </Empty>
                     ) : (
-                        <Concealed when={isSession(prefix)} what="sessions">
+                        <Concealed when={isSession(`${namespace}/${prefix}`)} what="sessions">
                             <Table label="Folders and entries" columns={entryColumns}>
                                 {data.folders.map((inner) => (
                                     <tr key={`folder ${inner.prefix}`}>

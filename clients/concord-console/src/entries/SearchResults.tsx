@@ -35,7 +35,7 @@ export function SearchResults({ namespace, prefix, search }: { namespace: string
     const table = (label: string, sessions: boolean) => (
         <Table label={label} columns={entryColumns}>
             {found
-                .filter(({ key }) => isSession(key) === sessions)
+                .filter(({ key }) => isSession(`${namespace}/${key}`) === sessions)
                 .map((entry) => (
                     <EntryRow key={entry.key} namespace={namespace} prefix="" entry={entry} />
                 ))}
@@ -59,8 +59,8 @@ export function SearchResults({ namespace, prefix, search }: { namespace: string
                                 The search ignores case, and has no wildcards.
                             </Empty>
                         )}
-                        {found.some(({ key }) => !isSession(key)) && table("Results", false)}
-                        {found.some(({ key }) => isSession(key)) && (
+                        {found.some(({ key }) => !isSession(`${namespace}/${key}`)) && table("Results", false)}
+                        {found.some(({ key }) => isSession(`${namespace}/${key}`)) && (
                             <Concealed when what="sessions">
                                 {table("Sessions", true)}
                             </Concealed>
