@@ -11,8 +11,8 @@ const WIDE = { width: 1280, height: 780 };
 const CHARTED_POLLS = 30;
 
 const test = base.extend({
-    // eslint-disable-next-line no-empty-pattern -- Playwright reads the dependencies from this pattern.
     server: [
+        // eslint-disable-next-line no-empty-pattern -- Playwright reads the dependencies from this pattern.
         ({}, provide) => DevCluster.run(provide, { nodes: 3 }),
         { scope: "worker", timeout: START_TIMEOUT_MILLIS },
     ],
