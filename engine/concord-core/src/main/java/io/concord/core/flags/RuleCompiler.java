@@ -17,17 +17,21 @@ record RuleCompiler(SharedRules shared, Consumer<Mistake> mistakes) {
 
     Rule compile(Node json) {
         if (json.isList()) {
-            var elements = compileAll(json.elements());
-            if (elements.stream().allMatch(Constant.class::isInstance)) {
-                return new Constant(values(elements, null));
-            }
-            elements.replaceAll(shared.budget()::metered);
-            return data -> values(elements, data);
+            return list(compileAll(json.elements()));
         }
         var call = Call.of(json);
-        if (call != null) {
-            return compile(call);
+        return call == null ? constant(json) : compile(call);
+    }
+
+    private Rule list(List<Rule> elements) {
+        if (elements.stream().allMatch(Constant.class::isInstance)) {
+            return new Constant(values(elements, null));
         }
+        elements.replaceAll(shared.budget()::metered);
+        return data -> values(elements, data);
+    }
+
+    private Rule constant(Node json) {
         if (json.members().size() > 1) {
             mistakes.accept(Mistake.of(
                     json,
@@ -59,7 +63,11 @@ record RuleCompiler(SharedRules shared, Consumer<Mistake> mistakes) {
             return shared.compiled(call.given(), mistakes);
         }
         new CallCheck(call, mistakes).run();
-        var rules = compileAll(call.arguments());
+        return operation(name, compileAll(call.arguments()));
+    }
+
+    /** Separate from the recursion, whose frames must be small: the stack holds three of them for each level of a rule. */
+    private Rule operation(String name, List<Rule> rules) {
         var budget = shared.budget();
         rules.replaceAll(budget::metered);
         return switch (name) {
