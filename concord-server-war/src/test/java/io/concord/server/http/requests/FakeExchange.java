@@ -38,6 +38,7 @@ public final class FakeExchange {
     public FakeExchange(String method, String path, byte[] body) {
         asked.put("getMethod", method);
         asked.put("getRequestURI", path);
+        asked.put("getContextPath", "");
         asked.put("getProtocol", "HTTP/1.1");
         asked.put("isSecure", false);
         asked.put("getLocalAddr", "127.0.0.1");
