@@ -35,10 +35,11 @@ class ContainerTest {
     }
 
     @Test
-    void it_lacks_only_the_error_page_of_open_liberty() {
+    void it_lacks_only_the_error_page_and_the_paths_of_open_liberty() {
         assertThat(annotated("jakarta.ws.rs.ext.Provider"))
                 .containsExactlyInAnyOrderElementsOf(names(Resources.PROVIDERS));
         assertThat(annotated("jakarta.servlet.annotation.WebServlet"))
-                .containsExactlyInAnyOrderElementsOf(names(Container.SERVLETS, "ErrorPage"));
+                .containsExactlyInAnyOrderElementsOf(
+                        names(Container.SERVLETS, "ErrorPage", "HealthEndpoint", "OpenApiEndpoint"));
     }
 }
