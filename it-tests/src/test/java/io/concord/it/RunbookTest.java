@@ -11,47 +11,48 @@ import org.junit.jupiter.api.Test;
 /** Checks that a test runs every block of commands in the documents for users and operators. */
 class RunbookTest {
     /** The test class that runs the blocks below a heading, by document and heading. */
-    private static final Map<String, Map<String, Class<?>>> RUN = Map.of(
-            "docs/cluster-tls.md",
-            Map.of("Make them", MachinesRunbookIT.class),
-            "docs/command-line.md",
-            Map.of("How a command ends", MachinesRunbookIT.class, "For programs", MachinesRunbookIT.class),
-            "docs/troubleshooting.md",
-            Map.of("Troubleshooting", MachinesRunbookIT.class),
-            "docs/operations.md",
-            Map.of("Monitor", MachinesRunbookIT.class),
-            "docs/machines.md",
-            Map.of(
-                    "Check the cluster", MachinesRunbookIT.class,
-                    "Create the cluster again", MachinesRunbookIT.class,
-                    "Upgrade, and restart", MachinesRunbookIT.class,
-                    "Install", MachinesRunbookIT.class,
-                    "The archive", ArchiveIT.class,
-                    "One node", ArchiveIT.class),
-            "docs/own-liberty.md",
-            Map.of("Install", OwnLibertyIT.class),
-            "docs/containers.md",
-            Map.of(
-                    "Renew the tokens", ComposeRunbookIT.class,
-                    "The image", ComposeRunbookIT.class,
-                    "Install", ComposeRunbookIT.class),
-            "docs/kubernetes.md",
-            Map.of(
-                    "Check the cluster", KubernetesRunbookIT.class,
-                    "Replace a disk", KubernetesRunbookIT.class,
-                    "Enlarge a disk", KubernetesRunbookIT.class,
-                    "Create the cluster again", KubernetesRunbookIT.class,
-                    "Upgrade, and restart", KubernetesRunbookIT.class,
-                    "Grow", KubernetesRunbookIT.class,
-                    "Shrink", KubernetesRunbookIT.class,
-                    "Install", KubernetesRunbookIT.class,
-                    "Without Helm", KubernetesRunbookIT.class,
-                    "Nightly backups", KubernetesRunbookIT.class),
-            "docs/getting-started.md",
-            Map.of("Getting started", DevCommandIT.class),
-            "README.md",
-            // The other block below this heading is the build itself.
-            Map.of("Install, run and test", DevCommandIT.class));
+    private static final Map<String, Map<String, Class<?>>> RUN = Map.ofEntries(
+            Map.entry("docs/publishing.md", Map.of("Deploy a release", PublishIT.class)),
+            Map.entry("docs/cluster-tls.md", Map.of("Make them", MachinesRunbookIT.class)),
+            Map.entry(
+                    "docs/command-line.md",
+                    Map.of("How a command ends", MachinesRunbookIT.class, "For programs", MachinesRunbookIT.class)),
+            Map.entry("docs/troubleshooting.md", Map.of("Troubleshooting", MachinesRunbookIT.class)),
+            Map.entry("docs/operations.md", Map.of("Monitor", MachinesRunbookIT.class)),
+            Map.entry(
+                    "docs/machines.md",
+                    Map.of(
+                            "Check the cluster", MachinesRunbookIT.class,
+                            "Create the cluster again", MachinesRunbookIT.class,
+                            "Upgrade, and restart", MachinesRunbookIT.class,
+                            "Install", MachinesRunbookIT.class,
+                            "The archive", ArchiveIT.class,
+                            "One node", ArchiveIT.class)),
+            Map.entry("docs/own-liberty.md", Map.of("Install", OwnLibertyIT.class)),
+            Map.entry(
+                    "docs/containers.md",
+                    Map.of(
+                            "Renew the tokens", ComposeRunbookIT.class,
+                            "The image", ComposeRunbookIT.class,
+                            "Install", ComposeRunbookIT.class)),
+            Map.entry(
+                    "docs/kubernetes.md",
+                    Map.of(
+                            "Check the cluster", KubernetesRunbookIT.class,
+                            "Replace a disk", KubernetesRunbookIT.class,
+                            "Enlarge a disk", KubernetesRunbookIT.class,
+                            "Create the cluster again", KubernetesRunbookIT.class,
+                            "Upgrade, and restart", KubernetesRunbookIT.class,
+                            "Grow", KubernetesRunbookIT.class,
+                            "Shrink", KubernetesRunbookIT.class,
+                            "Install", KubernetesRunbookIT.class,
+                            "Without Helm", KubernetesRunbookIT.class,
+                            "Nightly backups", KubernetesRunbookIT.class)),
+            Map.entry("docs/getting-started.md", Map.of("Getting started", DevCommandIT.class)),
+            Map.entry(
+                    "README.md",
+                    // The other block below this heading is the build itself.
+                    Map.of("Install, run and test", DevCommandIT.class)));
 
     @Test
     void every_block_of_commands_is_run_by_a_test() throws IOException {
