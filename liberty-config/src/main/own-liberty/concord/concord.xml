@@ -26,11 +26,5 @@
     <excludeApplication>concord-server</excludeApplication>
   </mpOpenAPI>
 
-  <!-- Keeps Open Liberty from examining the tokens for Concord. It would write those that it refuses to its log. -->
-  <authFilter id="withoutConcord">
-    <webApp id="concord" name="concord-server" matchType="notContain"/>
-  </authFilter>
-  <mpJwt id="defaultMpJwt" authFilterRef="withoutConcord"/>
-
   <webApplication id="concord" name="concord-server" location="concord-server.war" contextRoot="/concord"/>
 </server>

@@ -37,6 +37,10 @@ final class Protections {
                     + " copy the folder 'concord' of this release, and add <include location=\"concord/concord.xml\"/> to"
                     + " server.xml, which has the bell for it";
 
+    private static final String LOGGED_TOKENS = "the feature mpJwt makes Open Liberty examine the tokens for Concord,"
+            + " and write those that it refuses to its log; add"
+            + " <webAppSecurity useAuthenticationDataForUnprotectedResource=\"false\"/> to server.xml";
+
     private final ServletContext context;
     private final AtomicBoolean warned = new AtomicBoolean();
 
@@ -54,10 +58,10 @@ final class Protections {
         if (!ContainerGateInitializer.isInstalled(context) && (isExposedAt("/metrics") || isExposedAt("/openapi"))) {
             gaps.add(NO_GATE);
         }
-        if (!ShippedServer.isRunning() && examinesAllTokens()) {
-            jwtElements().stream()
-                    .filter(jwt -> !leavesOutConcord(jwt))
-                    .forEach(jwt -> gaps.add(loggedTokens(jwt.get("id").orElse(""))));
+        if (!ShippedServer.isRunning()
+                && examinesAllTokens()
+                && !jwtElements().stream().allMatch(Protections::leavesOutConcord)) {
+            gaps.add(LOGGED_TOKENS);
         }
         return gaps;
     }
@@ -87,23 +91,13 @@ final class Protections {
                 .anyMatch(names -> List.of(names.split(",", -1)).contains(APPLICATION));
     }
 
-    private static String loggedTokens(String id) {
-        return "Open Liberty examines the tokens for Concord with the mpJwt element '" + id
-                + "', and writes those that it"
-                + " refuses to its log; add <mpJwt id=\"" + id
-                + "\" authFilterRef=\"withoutConcord\"/> to server.xml, after"
-                + " <include location=\"concord/concord.xml\"/>";
-    }
-
     private boolean examinesAllTokens() {
         return elements(WEB_SECURITY).orElse(List.of()).stream()
                 .noneMatch(security -> security.has("useAuthenticationDataForUnprotectedResource", "false"));
     }
 
-    private boolean leavesOutConcord(Element jwt) {
-        return jwt.has("ignoreApplicationAuthMethod", "false")
-                || jwt.get("authFilterRef").flatMap(this::elements).orElse(List.of()).stream()
-                        .anyMatch(filter -> filter.has("id", "withoutConcord"));
+    private static boolean leavesOutConcord(Element jwt) {
+        return jwt.has("ignoreApplicationAuthMethod", "false") && !jwt.has("id", "defaultMpJwt");
     }
 
     private Map<String, String> jwtSettings() {

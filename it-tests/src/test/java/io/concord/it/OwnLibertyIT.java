@@ -87,7 +87,7 @@ class OwnLibertyIT {
         <mpJwt id="staff" issuer="https://login.example.com" audiences="concord"/>
         <variable name="mp.jwt.verify.publickey.location" value="%s"/>
         """.formatted(keyFile);
-        var missing = "<mpJwt id=\"staff\" authFilterRef=\"withoutConcord\"/>";
+        var missing = "<webAppSecurity useAuthenticationDataForUnprotectedResource=\"false\"/>";
 
         server.start(lines);
         await().atMost(Clusters.START_TIMEOUT)
@@ -96,6 +96,7 @@ class OwnLibertyIT {
         server.close();
         server.start(lines + missing);
         server.awaitStatus(READY, 200);
+        server.awaitStatus("/shop/", 200);
 
         var forged = token(new RSAKeyGenerator(2048).generate());
         checkPaths(server);
@@ -112,7 +113,7 @@ class OwnLibertyIT {
                         .tryOut("CONCORD_TOKEN=" + token(key) + " " + CONCORD + "doctor --endpoint "
                                 + server.node.endpoint() + "/concord")
                         .out())
-                .contains("protection", "withoutConcord");
+                .contains("protection", "webAppSecurity");
     }
 
     private static String token(RSAKey key) throws JOSEException {
