@@ -101,7 +101,9 @@ class StoredValuesTest {
 
         assertThat(shell.piped("", "flag list")).as(shell.err.toString()).isZero();
         assertThat(shell.piped("", "flag check")).isEqualTo(3);
-        assertThat(shell.piped("", "flag eval chain")).isZero();
+        assertThat(shell.out.toString()).contains("more than 1000 levels");
+        assertThat(shell.piped("", "flag eval chain")).isEqualTo(3);
+        assertThat(shell.out.toString()).contains("the shared rule '29999' is invalid");
     }
 
     @Test
