@@ -132,6 +132,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <snakeyaml.version>2.6</snakeyaml.version>
     <helm-java.version>0.0.21</helm-java.version>
+    <swagger-ui.version>5.35.1</swagger-ui.version>
     <kubernetes-client.version>24.0.0</kubernetes-client.version>
     <swagger-parser.version>2.1.48</swagger-parser.version>
     <hibernate.version>7.4.17.Final</hibernate.version>

@@ -52,6 +52,12 @@
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
     </dependency>
+    <!-- Converts the OpenAPI document to JSON. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+    </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
       <artifactId>jakarta.jakartaee-web-api</artifactId>
@@ -155,6 +161,30 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The page of the OpenAPI document needs two files of Swagger UI. pom.properties names it in the list of components. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>swagger-ui</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars</groupId>
+                  <artifactId>swagger-ui</artifactId>
+                  <version>${swagger-ui.version}</version>
+                  <includes>**/swagger-ui-bundle.js*,**/swagger-ui.css,**/pom.properties</includes>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/swagger-ui</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-war-plugin</artifactId>
         <configuration>
@@ -166,6 +196,14 @@
                 <include>LICENSE</include>
               </includes>
               <targetPath>META-INF</targetPath>
+            </resource>
+            <resource>
+              <directory>${project.build.directory}/swagger-ui/META-INF/resources/webjars/swagger-ui/${swagger-ui.version}</directory>
+              <targetPath>WEB-INF/openapi-page</targetPath>
+            </resource>
+            <resource>
+              <directory>${project.build.directory}/swagger-ui/META-INF/maven</directory>
+              <targetPath>META-INF/maven</targetPath>
             </resource>
           </webResources>
           <!-- Removes classes from the WAR that no longer exist in the sources. -->

@@ -2,7 +2,7 @@
 <server description="One Concord node">
   <featureManager>
     <feature>restfulWS-4.0</feature>
-    <feature>jsonb-3.0</feature>
+    <feature>jsonp-2.1</feature>
     <feature>websocket-2.2</feature>
     <feature>cdi-4.1</feature>
     <feature>appSecurity-6.0</feature>
@@ -10,7 +10,6 @@
     <feature>mpJwt-2.1</feature>
     <feature>mpHealth-4.0</feature>
     <feature>mpMetrics-5.1</feature>
-    <feature>mpOpenAPI-4.1</feature>
     <feature>bells-1.0</feature>
     <!-- Part of Concord, in usr/extension: keeps some messages of Open Liberty out of the logs, see 'logging' below. -->
     <feature>usr:concordMessages-1.0</feature>
@@ -99,7 +98,7 @@
        attacker. The feature concordMessages-1.0 drops them; hideMessage would still write them to trace.log. Concord's
        metrics count such requests. JSON keeps any other text from clients on one line. -->
   <logging messageFormat="json" consoleFormat="${concord.log.console-format}"
-           traceSpecification="*=info:org.jboss.resteasy.*=fatal:com.ibm.ws.webcontainer40.srt=severe"/>
+           traceSpecification="*=info:org.jboss.resteasy.*=fatal:com.ibm.ws.webcontainer40.srt=severe:com.ibm.ws.cdi.internal.config.*=severe"/>
 
   <!-- Concord checks permissions itself. Open Liberty only verifies tokens of an identity provider when Concord requests it,
        once for each token. -->
@@ -107,7 +106,7 @@
   <mpJwt id="concordJwt" clockSkew="${concord.auth.clock-skew-seconds}s" tokenAge="${concord.auth.token-age-seconds-max}s"
          userNameAttribute="sub" ignoreApplicationAuthMethod="true"/>
 
-  <!-- Concord's checks of requests for /health, /metrics and /openapi, which Open Liberty serves. -->
+  <!-- Concord's checks of requests for /health and /metrics, which Open Liberty serves. -->
   <library id="concordGate">
     <fileset dir="${server.config.dir}/gate" includes="*.jar"/>
   </library>
@@ -119,6 +118,8 @@
 
   <!-- Open Liberty opens its ports after this time, and an application that starts later finds them in use. -->
   <applicationManager startTimeout="10m" stopTimeout="30s"/>
+  <!-- The libraries of the WAR have no beans, so the start need not search them. 'logging' hides the warning about this. -->
+  <cdi enableImplicitBeanArchives="false"/>
   <applicationMonitor updateTrigger="disabled" dropinsEnabled="false"/>
   <config updateTrigger="disabled"/>
 

@@ -7,9 +7,10 @@ import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,13 +29,36 @@ class OpenApiIT extends OpenApiContract {
     }
 
     @Test
-    void the_served_document_equals_the_file_and_the_container_finds_it_valid() throws IOException {
-        for (var node : cluster.layout().nodes()) {
-            assertThat(served(node.id()).root())
-                    .isEqualTo(OpenApiDocument.ofYaml(OpenApiDocument.text()).root());
-            assertThat(Files.readString(cluster.files(node.id()).consoleLog()))
-                    .doesNotContain("CWWKO1650E", "CWWKO1651W");
+    void the_served_document_equals_the_file() throws IOException {
+        var file = OpenApiDocument.ofYaml(OpenApiDocument.text()).root();
+
+        assertThat(served("n1").root()).isEqualTo(file);
+        assertThat(OpenApiDocument.ofJson(Client.text(get("/openapi?format=JSON")))
+                        .root())
+                .isEqualTo(file);
+        assertThat(OpenApiDocument.ofYaml(Client.text(get("/openapi"))).root()).isEqualTo(file);
+    }
+
+    @Test
+    void the_page_of_the_document_has_all_its_files() throws IOException {
+        var page = Client.text(get("/openapi/ui/"));
+        var files = Pattern.compile("(?:src|href)=\"([\\w.-]+)\"")
+                .matcher(page)
+                .results()
+                .toList();
+
+        assertThat(files).hasSize(3);
+        for (var file : files) {
+            assertThat(get("/openapi/ui/" + file.group(1)).statusCode())
+                    .as(file.group(1))
+                    .isEqualTo(200);
         }
+        assertThat(Client.header(get("/openapi/ui"), "Location")).isEqualTo("ui/");
+        assertThat(get("/openapi/ui/web.xml").statusCode()).isEqualTo(404);
+    }
+
+    private HttpResponse<byte[]> get(String path) throws IOException {
+        return new Client(endpoint(), null).send("GET", path, null);
     }
 
     private OpenApiDocument served(String nodeId) throws IOException {

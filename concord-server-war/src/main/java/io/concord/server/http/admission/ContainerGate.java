@@ -3,7 +3,6 @@ package io.concord.server.http.admission;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.server.http.problems.ContainerProblems;
 import io.concord.server.http.problems.Problem;
-import io.concord.server.http.requests.Conditions;
 import io.concord.server.service.RequestFailure;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -22,12 +21,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards the paths that Open Liberty itself serves ({@code /openapi}, {@code /health}, {@code /metrics}). Lets in only requests
- * that read and whose {@link RequestHead} is unambiguous, and hides the internals of the server if such a path fails.
+ * Guards the paths that Open Liberty itself serves, such as {@code /health} and {@code /metrics}. Applies the rules of a
+ * {@link ReadOnlyPath}, and hides the internals of the server if such a path fails.
  */
 final class ContainerGate implements Filter {
     private static final System.Logger LOG = System.getLogger(ContainerGate.class.getName());
-    private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     /** All paths below a context. Open Liberty fails with 500 for other paths there. */
     private static final Map<String, Set<String>> PATHS =
@@ -91,19 +89,13 @@ final class ContainerGate implements Filter {
 
     private static void check(HttpServletRequest request, HttpServletResponse response) {
         Wire.check(request, response);
-        RequestHead.of(request).check();
+        ReadOnlyPath.check(request, response);
         var context = request.getContextPath();
         if (PATHS.containsKey(context)
                 && !PATHS.getOrDefault(context, Set.of())
                         .contains(request.getRequestURI().substring(context.length()))) {
             throw new RequestFailure(ErrorCode.NOT_FOUND, "no such path; see /openapi");
         }
-        if (!METHODS.contains(request.getMethod())) {
-            response.setHeader("Allow", "GET, HEAD, OPTIONS");
-            throw new RequestFailure(
-                    ErrorCode.METHOD_NOT_ALLOWED, "this path is read-only; the Allow header names its methods");
-        }
-        Conditions.refuseOthers(request);
     }
 
     private static void send(Problem problem, HttpServletResponse response) throws IOException {
