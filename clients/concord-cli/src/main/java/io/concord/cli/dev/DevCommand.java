@@ -159,8 +159,7 @@ public final class DevCommand extends TerminalCommand {
         new RecordedCluster(layout).requireNotRunning();
         layout.requireFreePorts();
         directory.write(settings);
-        // The quick compiler alone (C1) halves the processor time of a start.
-        var options = LaunchOptions.NONE.withJvmArguments("-XX:TieredStopAtLevel=1");
+        var options = LaunchOptions.forDevelopment(System.getenv());
         try (var cluster = new LocalCluster(layout, options, LocalCluster.STOP_TIMEOUT, terminal()::warn)) {
             return run(cluster);
         }

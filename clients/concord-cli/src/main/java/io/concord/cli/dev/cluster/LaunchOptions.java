@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Additional environment variables and JVM arguments for the nodes of a cluster.
@@ -17,11 +18,27 @@ public record LaunchOptions(
     /** No additional variables or arguments. */
     public static final LaunchOptions NONE = new LaunchOptions(Map.of(), Map.of(), List.of());
 
+    private static final List<String> JVM_VARIABLES =
+            List.of("JVM_ARGS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
+
     /** Copies the collections. */
     public LaunchOptions {
         environment = Map.copyOf(environment);
         nodeEnvironment = Map.copyOf(nodeEnvironment);
         jvmArguments = List.copyOf(jvmArguments);
+    }
+
+    /**
+     * Returns the options for a quick start with little memory: the quick compiler (C1) alone, and the serial collector. A JVM refuses
+     * two collectors, so one in these variables replaces it.
+     */
+    public static LaunchOptions forDevelopment(Map<String, String> variables) {
+        var quick = NONE.withJvmArguments("-XX:TieredStopAtLevel=1");
+        var namesCollector = JVM_VARIABLES.stream()
+                .anyMatch(name ->
+                        COLLECTOR.matcher(variables.getOrDefault(name, "")).find());
+        return namesCollector ? quick : quick.withJvmArguments("-XX:+UseSerialGC");
     }
 
     /** Returns these options with a variable for every node. */

@@ -88,6 +88,7 @@ record NodeEnvironment(ClusterLayout layout, LaunchOptions options) {
     private void addJvmArguments(Map<String, String> environment, Path temporary) {
         var ours = new ArrayList<>(options.jvmArguments());
         ours.add(0, ShellText.quote("-Djava.io.tmpdir=" + temporary));
+        PreparedStart.beside(layout.libertyHome()).sharedClasses().ifPresent(ours::add);
         environment.merge("JVM_ARGS", String.join(" ", ours), (users, added) -> added + " " + users);
     }
 }

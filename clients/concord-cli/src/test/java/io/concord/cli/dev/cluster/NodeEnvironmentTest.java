@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.cli.dev.keys.MemberCredentials;
 import io.concord.cli.dev.layout.ClusterLayout;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +83,18 @@ class NodeEnvironmentTest {
                 .extractingByKey("JVM_ARGS")
                 .asString()
                 .endsWith(" -Xmx128m -Xmx512m");
+    }
+
+    @Test
+    void the_serial_collector_gives_way_to_one_that_the_user_names() {
+        assertThat(LaunchOptions.forDevelopment(Map.of("JVM_ARGS", "-Xmx1g -XX:+UseGCOverheadLimit"))
+                        .jvmArguments())
+                .contains("-XX:+UseSerialGC");
+        for (var variable : List.of("JVM_ARGS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+            assertThat(LaunchOptions.forDevelopment(Map.of(variable, "-Xmx1g -XX:+UseG1GC"))
+                            .jvmArguments())
+                    .containsExactly("-XX:TieredStopAtLevel=1");
+        }
     }
 
     /** A server refuses data under its temporary directory, and a cluster for a trial may well be in /tmp. */
