@@ -43,6 +43,7 @@ import java.io.FileOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +67,20 @@ public final class Concord extends CommandGroup {
     /** The command that needs all others, because its script completes them. */
     private static final String GENERATE_COMPLETION = "generate-completion";
 
+    private static final Set<String> VERSION = Set.of("-V", "--version");
+
     /** Runs the command and ends the JVM with its exit code, see {@link io.concord.cli.console.ExitCodes}. */
     public static void main(String[] arguments) {
-        System.exit(run(Terminal.current(), arguments));
+        exit(run(Terminal.current(), arguments));
+    }
+
+    /** Ends the threads of the JDK's HTTP clients first. They are in native code, for which the JVM would wait 300 ms. */
+    static void exit(int code) {
+        var threads = new Thread[2 * Thread.activeCount()];
+        Arrays.stream(threads, 0, Thread.enumerate(threads))
+                .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+                .forEach(Thread::interrupt);
+        System.exit(code);
     }
 
     /**
@@ -125,7 +137,11 @@ public final class Concord extends CommandGroup {
     private static CommandLine commandLine(
             Path home, Terminal terminal, InputStream in, OutputStream out, String... arguments) {
         var commands = commands(home, out);
-        if (arguments.length > 0 && commands.containsKey(arguments[0]) && !arguments[0].equals(GENERATE_COMPLETION)) {
+        if (arguments.length == 1 && VERSION.contains(arguments[0])) {
+            commands.clear();
+        } else if (arguments.length > 0
+                && commands.containsKey(arguments[0])
+                && !arguments[0].equals(GENERATE_COMPLETION)) {
             commands.keySet().retainAll(Set.of(arguments[0]));
         }
         var line = new CommandLine(new Concord());

@@ -13,12 +13,15 @@ import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +45,10 @@ public final class PlainConnection {
 
     private final ClientThreads threads = new ClientThreads();
     private final Optional<String> token;
-    private final HttpClient http;
+    private final Optional<SSLContext> tls;
+
+    /** A client for each scheme, created when it is first needed. */
+    private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
 
     /** Why a request has no response. */
     public enum Ending {
@@ -75,7 +81,20 @@ public final class PlainConnection {
     /** @param tls empty for the JDK's default */
     public PlainConnection(Optional<String> token, Optional<SSLContext> tls) {
         this.token = token;
-        this.http = HttpExchange.builder(CONNECT_TIMEOUT, tls).build();
+        this.tls = tls;
+    }
+
+    private HttpClient client(URI endpoint) {
+        return clients.computeIfAbsent(endpoint.getScheme(), this::newClient);
+    }
+
+    /** The client for plain HTTP gets an empty TLS context, because the JDK's default one takes a quarter of a command's time. */
+    private HttpClient newClient(String scheme) {
+        var builder = HttpExchange.builder(CONNECT_TIMEOUT, tls);
+        if (scheme.equals("http")) {
+            builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+        }
+        return builder.build();
     }
 
     /** Returns the first successful response, or throws the failure of the report. */
@@ -117,6 +136,8 @@ public final class PlainConnection {
             this.uris = plan.endpoints().stream().distinct().toList();
             this.report = report;
             this.body = body;
+            // Before the time begins.
+            uris.forEach(PlainConnection.this::client);
             this.endNanos = System.nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(plan.timeout()), FOREVER_NANOS);
         }
 
@@ -182,14 +203,15 @@ public final class PlainConnection {
                 builder.timeout(Duration.ofNanos(limitNanos));
             }
             var error = new CompletableFuture<ErrorAnswer>();
-            var sent = http.sendAsync(
-                    builder.build(),
-                    info -> AnswerReader.isSuccess(info)
-                            ? body.handler().apply(info)
-                            : BodySubscribers.mapping(BodySubscribers.ofByteArray(), bytes -> {
-                                error.complete(AnswerReader.error(info.statusCode(), info.headers(), bytes));
-                                return body.empty();
-                            }));
+            var sent = client(endpoint)
+                    .sendAsync(
+                            builder.build(),
+                            info -> AnswerReader.isSuccess(info)
+                                    ? body.handler().apply(info)
+                                    : BodySubscribers.mapping(BodySubscribers.ofByteArray(), bytes -> {
+                                        error.complete(AnswerReader.error(info.statusCode(), info.headers(), bytes));
+                                        return body.empty();
+                                    }));
             var answered = sent.copy();
             attempt = answered;
             var limit = threads.timer().after(limitNanos + GRACE_NANOS, () -> giveUp(answered));

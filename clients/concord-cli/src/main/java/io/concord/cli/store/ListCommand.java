@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
                 "Lists entries in the order of their keys, all as of one revision. Also shows folders, counts and searches.",
         exitCodeList = ExitCodes.NOT_FOUND_TEXT)
 public final class ListCommand extends RemoteCommand {
-    private static final String ROW = "%-40s  %10s  %10s  %s";
     private static final int PAGE_SIZE = 1000;
+    private static final int PRINTED_CHARS_MAX = 32 << 10;
 
     @Mixin
     private NamespaceOption namespace = new NamespaceOption();
@@ -124,7 +124,9 @@ public final class ListCommand extends RemoteCommand {
         printHeading();
         while (wanted > 0) {
             var lines = lines(page);
-            lines.forEach(this::stream);
+            if (!lines.isEmpty()) {
+                stream(String.join(System.lineSeparator(), lines));
+            }
             wanted -= lines.size();
             if (wanted <= 0 || !pages.hasNext()) {
                 break;
@@ -158,7 +160,7 @@ public final class ListCommand extends RemoteCommand {
                     .toString();
         }
         var content = "folder of " + entries + (entries == 1 ? " entry" : " entries");
-        return String.format(Locale.ROOT, ROW, Escaped.text(name), "-", "-", content);
+        return row(Escaped.text(name), "-", "-", content);
     }
 
     private int listAll(Request range) {
@@ -168,33 +170,54 @@ public final class ListCommand extends RemoteCommand {
         long wanted = limit == null ? expected : Math.min(limit, expected);
         try (var lines = new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
             printHeading();
-            for (long shown = 0; shown < wanted; shown++) {
-                var line = lines.readLine();
-                if (line == null) {
-                    throw new IOException("the connection was closed");
-                }
-                stream(isJson() ? line : row(JsonValues.object(line)));
-            }
+            printLines(lines, wanted);
         } catch (IOException e) {
             throw CommandFailure.unavailable("the list is incomplete: " + e.getMessage());
         }
         return ExitCodes.OK;
     }
 
+    /** Prints the lines that have arrived with one write. */
+    private void printLines(BufferedReader lines, long wanted) throws IOException {
+        for (long left = wanted; left > 0; ) {
+            var arrived = new StringJoiner(System.lineSeparator());
+            try {
+                do {
+                    var line = lines.readLine();
+                    if (line == null) {
+                        throw new IOException("the connection was closed");
+                    }
+                    arrived.add(isJson() ? line : row(JsonValues.object(line)));
+                } while (--left > 0 && arrived.length() < PRINTED_CHARS_MAX && lines.ready());
+            } finally {
+                if (arrived.length() > 0) {
+                    stream(arrived.toString());
+                }
+            }
+        }
+    }
+
     private void printHeading() {
         if (!isJson()) {
-            print(String.format(
-                    Locale.ROOT, ROW, "KEY", "REVISION", values ? "VERSION" : "BYTES", values ? "VALUE" : "TYPE"));
+            print(row("KEY", "REVISION", values ? "VERSION" : "BYTES", values ? "VALUE" : "TYPE"));
         }
     }
 
     private String row(JsonObject entry) {
-        return String.format(
-                Locale.ROOT,
-                ROW,
+        return row(
                 Escaped.text(entry.getString("key")),
-                entry.get("revision"),
-                values ? entry.get("version") : entry.get("bytes"),
+                String.valueOf(entry.get("revision")),
+                String.valueOf(entry.get(values ? "version" : "bytes")),
                 Escaped.text(values ? JsonValues.value(entry) : entry.getString("contentType")));
+    }
+
+    /** Without {@code String.format}, which would take a quarter of the time for a long list. */
+    private static String row(String key, String revision, String number, String rest) {
+        return key + padding(key, 40) + "  " + padding(revision, 10) + revision + "  " + padding(number, 10) + number
+                + "  " + rest;
+    }
+
+    private static String padding(String text, int width) {
+        return " ".repeat(Math.max(0, width - text.length()));
     }
 }
