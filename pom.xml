@@ -60,6 +60,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Some libraries have a jar with contract tests for it-tests. A release leaves it out. -->
     <contract-tests.skip>false</contract-tests.skip>
+    <runnable-jar.skip>false</runnable-jar.skip>
     <!-- The publisher sets these. The poms of a release leave out the empty ones. -->
     <publish.homepage/>
     <publish.scm.url/>
@@ -131,8 +132,8 @@
     <awaitility.version>4.3.0</awaitility.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <snakeyaml.version>2.6</snakeyaml.version>
-    <helm-java.version>0.0.21</helm-java.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
+    <helm-java.version>0.0.21</helm-java.version>
     <kubernetes-client.version>24.0.0</kubernetes-client.version>
     <swagger-parser.version>2.1.48</swagger-parser.version>
     <hibernate.version>7.4.17.Final</hibernate.version>
@@ -908,6 +909,66 @@
                 <goals>
                   <goal>sign</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- For bin/concord: builds without tests, checks, sources, Javadoc and concord.jar. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <enforcer.skip>true</enforcer.skip>
+        <jacoco.skip>true</jacoco.skip>
+        <maven.source.skip>true</maven.source.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <runnable-jar.skip>true</runnable-jar.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.self="override">
+                  <arg>-parameters</arg>
+                </compilerArgs>
+                <annotationProcessorPaths combine.self="override"/>
+                <proc>none</proc>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration combine.self="override"/>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <!-- Without its records the compiler runs again in the next build, which then checks the code. -->
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status/maven-compiler-plugin/compile</directory>
+                      <includes>
+                        <include>*/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -137,6 +137,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <skip>${runnable-jar.skip}</skip>
               <finalName>concord</finalName>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>runnable</shadedClassifierName>
@@ -190,6 +191,24 @@
                   <resource>META-INF/NOTICE.md</resource>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- bin/concord takes the time of this file for the time of the build. Maven keeps a file whose content is unchanged. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>built</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <touch file="${project.build.directory}/concord-cli.jar"/>
+              </target>
             </configuration>
           </execution>
         </executions>

@@ -6,13 +6,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script {@code bin/concord}, with a PATH that contains only what a test puts there. */
 class LauncherTest {
@@ -29,7 +34,9 @@ class LauncherTest {
     void layOut() throws IOException {
         project = temporary.toRealPath().resolve("a project");
         path = Files.createDirectories(temporary.resolve("path"));
-        script(path.resolve("readlink"), "exec /usr/bin/readlink \"$@\"");
+        for (var program : List.of("readlink", "find", "rm", "mv", "touch")) {
+            script(path.resolve(program), "PATH=/usr/bin:/bin exec " + program + " \"$@\"");
+        }
         Files.createDirectories(project.resolve("bin"));
         Files.copy(Path.of("../../bin/concord"), launcher());
     }
@@ -74,7 +81,7 @@ class LauncherTest {
         assertThat(ended.exitCode()).isZero();
         assertThat(ended.text())
                 .contains("Building Concord: the first time this downloads about 450 MB")
-                .contains("built with -q -DskipTests package")
+                .contains("built with -B -Pquick -pl liberty-config,clients/concord-cli -am package")
                 .contains("-jar " + project.resolve("clients/concord-cli/target/concord-cli.jar") + " dev --nodes 1");
     }
 
@@ -86,7 +93,7 @@ class LauncherTest {
                 "echo \"built with $*\"; /bin/mkdir -p clients/concord-cli/target/lib; : > clients/concord-cli/target/concord-cli.jar");
 
         assertThat(run(Map.of(), launcher(), "dev --detach --embedded").text())
-                .contains("built with -q -Dmaven.test.skip=true -pl clients/concord-cli -am package")
+                .contains("built with -B -Pquick -pl clients/concord-cli -am package")
                 .endsWith(" dev --detach --embedded\n");
         for (var line : List.of(
                 "dev --embedded",
@@ -103,7 +110,7 @@ class LauncherTest {
 
         script(project.resolve("mvnw"), "echo \"built with $*\"; " + buildCommands());
         assertThat(run(Map.of(), launcher(), "dev --data env").text())
-                .contains("built with -q -DskipTests package")
+                .contains("built with -B -Pquick -pl liberty-config,")
                 .endsWith(" dev --data env\n");
     }
 
@@ -118,7 +125,95 @@ class LauncherTest {
         assertThat(ended.text())
                 .contains("no network")
                 .contains("the build failed")
-                .contains("mvnw -DskipTests package");
+                .contains("mvnw -Pquick -pl");
+    }
+
+    @Test
+    void a_build_names_each_module_and_leaves_out_the_rest_of_its_log() throws Exception {
+        fakeJava("17.0.15");
+        script(project.resolve("mvnw"), """
+                echo '[INFO] Building Concord core 0.1.0-SNAPSHOT                      [2/10]'
+                echo '[INFO] Building jar: /a/concord-core.jar'
+                echo '[WARNING] JAR will be empty'
+                """ + buildCommands());
+
+        assertThat(run().text()).contains("...\n  [2/10] Concord core\njava ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pom.xml",
+                "engine/concord-core/src/main/java/A.java",
+                "concord-server-war/src/main/webapp/a.html",
+                "clients/concord-console/src/a.ts",
+                "clients/concord-console/package-lock.json",
+                "liberty-config/src/main/liberty/config/server.xml"
+            })
+    void after_a_change_a_command_warns_and_a_start_builds_again(String source) throws Exception {
+        builtAnHourAgo();
+
+        change(source);
+
+        assertThat(run(Map.of(), launcher(), "dev stop").text())
+                .startsWith("concord: this build is older than its sources")
+                .doesNotContain("Building")
+                .endsWith(" dev stop\n");
+        assertThat(run().text()).startsWith("Building Concord again");
+        assertThat(run().text()).startsWith("java ");
+        assertThat(run(Map.of(), launcher(), "get a").text()).startsWith("java ");
+    }
+
+    @Test
+    void a_new_command_line_does_not_start_an_old_server() throws Exception {
+        builtAnHourAgo();
+        change("pom.xml");
+        script(project.resolve("mvnw"), "touch clients/concord-cli/target/concord-cli.jar");
+
+        assertThat(run(Map.of(), launcher(), "dev --embedded").text()).startsWith("Building Concord again");
+        assertThat(run(Map.of(), launcher(), "dev --embedded").text()).startsWith("java ");
+        assertThat(run().text()).startsWith("Building Concord again");
+    }
+
+    @Test
+    void changed_tests_and_documents_need_no_build() throws Exception {
+        builtAnHourAgo();
+
+        change("engine/concord-core/src/test/java/ATest.java");
+        change("docs/http.md");
+
+        assertThat(run().text()).startsWith("java ");
+    }
+
+    @Test
+    void the_archive_of_classes_is_created_once_for_each_jar_and_version_of_java() throws Exception {
+        var jar = Files.createFile(launcher().resolveSibling("concord.jar"));
+        var archive = jar.resolveSibling("concord-17.0.15+6.jsa");
+        sharingJava("17.0.15+6", "echo classes > \"${3#*=}\"");
+
+        assertThat(run().text()).startsWith("java ").contains("-XX:SharedArchiveFile=" + archive + " ");
+        run();
+        assertThat(attempts()).isEqualTo(1);
+
+        // An unpacked jar has the time of its build, which can be before that of the archive.
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+        run();
+        assertThat(attempts()).isEqualTo(2);
+
+        sharingJava("21.0.1+12", "echo classes > \"${3#*=}\"");
+        assertThat(run().text()).contains("concord-21.0.1+12.jsa");
+    }
+
+    @Test
+    void a_java_that_cannot_share_classes_is_asked_once_and_runs_without_them() throws Exception {
+        Files.createFile(launcher().resolveSibling("concord.jar"));
+        sharingJava("17.0.15+6", "echo half > \"${3#*=}\"; echo unsupported; exit 1");
+
+        for (var ended : List.of(run(), run())) {
+            assertThat(ended.exitCode()).isZero();
+            assertThat(ended.text()).startsWith("java ").doesNotContain("SharedArchiveFile");
+        }
+        assertThat(attempts()).isEqualTo(1);
     }
 
     @Test
@@ -226,6 +321,37 @@ class LauncherTest {
                 path.resolve("java"),
                 "if [ \"$1\" = -version ]; then echo 'openjdk version \"" + version
                         + "\" 2024-01-16' >&2; else echo \"java $*\"; fi");
+    }
+
+    /** @param dump the commands for a request to create the archive */
+    private void sharingJava(String version, String dump) throws IOException {
+        script(path.resolve("java"), """
+                case $* in
+                    -fullversion) echo 'openjdk full version "%s"' >&2 ;;
+                    *ArchiveClassesAtExit*) echo >> '%s'; %s ;;
+                    *) echo "java $*" ;;
+                esac""".formatted(version, temporary.resolve("attempts"), dump));
+    }
+
+    private int attempts() throws IOException {
+        return Files.readAllLines(temporary.resolve("attempts")).size();
+    }
+
+    private void builtAnHourAgo() throws Exception {
+        fakeJava("17.0.15");
+        script(project.resolve("mvnw"), buildCommands());
+        run();
+        try (var files = Files.walk(project)) {
+            for (var file : files.toList()) {
+                Files.setLastModifiedTime(file, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
+            }
+        }
+    }
+
+    private void change(String source) throws IOException {
+        var file = project.resolve(source);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "changed");
     }
 
     private static String buildCommands() {
