@@ -98,7 +98,7 @@
        attacker. The feature concordMessages-1.0 drops them; hideMessage would still write them to trace.log. Concord's
        metrics count such requests. JSON keeps any other text from clients on one line. -->
   <logging messageFormat="json" consoleFormat="${concord.log.console-format}"
-           traceSpecification="*=info:org.jboss.resteasy.*=fatal:com.ibm.ws.webcontainer40.srt=severe:com.ibm.ws.cdi.internal.config.*=severe"/>
+           traceSpecification="*=info:org.jboss.resteasy.*=fatal:com.ibm.ws.webcontainer40.srt=severe"/>
 
   <!-- Concord checks permissions itself. Open Liberty only verifies tokens of an identity provider when Concord requests it,
        once for each token. -->
@@ -118,8 +118,6 @@
 
   <!-- Open Liberty opens its ports after this time, and an application that starts later finds them in use. -->
   <applicationManager startTimeout="10m" stopTimeout="30s"/>
-  <!-- The libraries of the WAR have no beans, so the start need not search them. 'logging' hides the warning about this. -->
-  <cdi enableImplicitBeanArchives="false"/>
   <applicationMonitor updateTrigger="disabled" dropinsEnabled="false"/>
   <config updateTrigger="disabled"/>
 
