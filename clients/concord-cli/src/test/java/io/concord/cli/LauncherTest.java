@@ -140,6 +140,20 @@ class LauncherTest {
         assertThat(run().text()).contains("...\n  [2/10] Concord core\njava ");
     }
 
+    @Test
+    void a_build_names_its_long_steps() throws Exception {
+        fakeJava("17.0.15");
+        script(project.resolve("mvnw"), """
+                echo '[INFO] --- liberty:3.12.0:create (server) @ liberty-config ---'
+                echo '[INFO] --- resources:3.4.0:copy-resources (server) @ concord-embedded ---'
+                echo '[INFO] --- exec:3.5.1:exec (prepare-start) @ liberty-config ---'
+                """ + buildCommands());
+
+        assertThat(run().text())
+                .contains(
+                        "...\n  Installing Open Liberty\n  Starting the server once, so that nodes start faster\njava ");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
