@@ -17,6 +17,9 @@ public final class FormatLevel {
     /** The level from which caches evict, lend entries, and refuse values that were loaded before a change. The history has names of authors. */
     public static final int CACHES = 3;
 
+    /** The level from which a cache's removals and limits spare the other entries of its namespace. */
+    public static final int FOURTH = 4;
+
     /** The highest level that fits into its field in the formats. */
     public static final int MAX = 0xFFFF;
 

@@ -36,20 +36,22 @@ public final class FormatVersions {
                     Format.PEER_MESSAGE, 1),
             // Level 3
             Map.of(
-                    Format.COMMAND,
-                    6,
-                    Format.REPLY,
-                    2,
-                    Format.SNAPSHOT,
-                    6,
-                    Format.SNAPSHOT_FILE,
-                    2,
-                    Format.LOG_SEGMENT,
-                    2,
-                    Format.RAFT_MESSAGE,
-                    2,
-                    Format.PEER_MESSAGE,
-                    1)));
+                    Format.COMMAND, 6,
+                    Format.REPLY, 2,
+                    Format.SNAPSHOT, 6,
+                    Format.SNAPSHOT_FILE, 2,
+                    Format.LOG_SEGMENT, 2,
+                    Format.RAFT_MESSAGE, 2,
+                    Format.PEER_MESSAGE, 1),
+            // Level 4
+            Map.of(
+                    Format.COMMAND, 6,
+                    Format.REPLY, 2,
+                    Format.SNAPSHOT, 6,
+                    Format.SNAPSHOT_FILE, 2,
+                    Format.LOG_SEGMENT, 2,
+                    Format.RAFT_MESSAGE, 2,
+                    Format.PEER_MESSAGE, 1)));
 
     private final List<Map<Format, Integer>> levels;
 

@@ -46,10 +46,10 @@ public final class Keyspace {
 
     /**
      * Tells the state the cluster's {@link FormatLevel} at the next entry of the log. All replicas must do so at the same entry,
-     * because the history begins there, or changes its rules.
+     * because the history begins there, or rules change.
      */
     public void reach(int formatLevel) {
-        int level = Math.min(formatLevel, FormatLevel.CACHES);
+        int level = Math.min(formatLevel, FormatLevel.FOURTH);
         if (level > view.state().history().level()) {
             view = new KeyspaceView(view.state().withHistory(level));
         }

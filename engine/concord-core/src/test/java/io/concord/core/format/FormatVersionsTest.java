@@ -28,20 +28,21 @@ class FormatVersionsTest {
                     Format.RAFT_MESSAGE, 2,
                     Format.PEER_MESSAGE, 1),
             Map.of(
-                    Format.COMMAND,
-                    6,
-                    Format.REPLY,
-                    2,
-                    Format.SNAPSHOT,
-                    6,
-                    Format.SNAPSHOT_FILE,
-                    2,
-                    Format.LOG_SEGMENT,
-                    2,
-                    Format.RAFT_MESSAGE,
-                    2,
-                    Format.PEER_MESSAGE,
-                    1));
+                    Format.COMMAND, 6,
+                    Format.REPLY, 2,
+                    Format.SNAPSHOT, 6,
+                    Format.SNAPSHOT_FILE, 2,
+                    Format.LOG_SEGMENT, 2,
+                    Format.RAFT_MESSAGE, 2,
+                    Format.PEER_MESSAGE, 1),
+            Map.of(
+                    Format.COMMAND, 6,
+                    Format.REPLY, 2,
+                    Format.SNAPSHOT, 6,
+                    Format.SNAPSHOT_FILE, 2,
+                    Format.LOG_SEGMENT, 2,
+                    Format.RAFT_MESSAGE, 2,
+                    Format.PEER_MESSAGE, 1));
 
     private static final FormatVersions TWO_LEVELS =
             new FormatVersions(List.of(LEVELS.get(0), with(LEVELS.get(0), Format.SNAPSHOT, 9)));
