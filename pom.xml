@@ -85,6 +85,7 @@
     <jakartaee.version>11.0.0</jakartaee.version>
     <microprofile.version>7.1</microprofile.version>
     <microprofile-metrics.version>5.1.1</microprofile-metrics.version>
+    <transaction-api.version>2.0.1</transaction-api.version>
     <servlet-api.version>6.1.0</servlet-api.version>
     <cache-api.version>1.1.1</cache-api.version>
     <osgi-annotations.version>1.1.2</osgi-annotations.version>

@@ -35,6 +35,26 @@
       <artifactId>spring-tx</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only for transactions that a container has begun. -->
+    <dependency>
+      <groupId>jakarta.transaction</groupId>
+      <artifactId>jakarta.transaction-api</artifactId>
+      <version>${transaction-api.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <!-- The cache that ComparisonTest compares Concord with. -->
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+      <version>${caffeine.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-embedded</artifactId>

@@ -38,7 +38,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
 
     private void afterCommit(String what, Runnable change, Runnable ifUnknown) {
         var transaction = Reach.currentTransaction();
-        if (transaction == null) {
+        if (transaction == null || !Transactions.isManagedBySpring()) {
             change.run();
             return;
         }

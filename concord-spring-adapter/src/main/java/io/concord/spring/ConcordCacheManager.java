@@ -101,6 +101,9 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     public void afterSingletonsInstantiated() {
         if (beans instanceof ConfigurableListableBeanFactory all) {
             ConcordCachePostProcessor.surroundAll(all);
+            if (Reach.HAS_TRANSACTIONS && Transactions.HAS_JTA) {
+                JtaTransactions.watchAll(all);
+            }
         }
     }
 
@@ -167,7 +170,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
      */
     public void evictTag(String tag) {
         var transaction = Reach.currentTransaction();
-        if (transaction != null && isTransactionAware()) {
+        if (transaction != null && isTransactionAware() && Transactions.isManagedBySpring()) {
             evictAtEnd(transaction, tag, false);
         } else {
             invalidateTag(tag);

@@ -31,6 +31,9 @@ public final class ConcordCachePostProcessor implements DestructionAwareBeanPost
         if (bean instanceof AbstractBeanFactoryPointcutAdvisor advisor) {
             surround(advisor);
         }
+        if (Reach.HAS_TRANSACTIONS && Transactions.HAS_JTA) {
+            JtaTransactions.watch(bean);
+        }
         if (bean instanceof JCacheCacheManager given
                 && given.getClass() == JCacheCacheManager.class
                 && given.getCacheManager() instanceof ConcordCaches caches) {

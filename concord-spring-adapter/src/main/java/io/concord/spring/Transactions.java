@@ -7,9 +7,13 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /** Ends a {@link CacheTransaction} with its Spring transaction. Loaded only if spring-tx is present. */
 final class Transactions implements TransactionSynchronization {
+    static final boolean HAS_JTA =
+            ClassUtils.isPresent("jakarta.transaction.Synchronization", Transactions.class.getClassLoader());
+
     private static final ThreadLocal<Transactions> CURRENT = new ThreadLocal<>();
 
     private final CacheTransaction work = new CacheTransaction();
@@ -25,8 +29,8 @@ final class Transactions implements TransactionSynchronization {
 
     /** Returns the transaction of this thread; null if it has none, or if its work is running. */
     static @Nullable CacheTransaction current() {
-        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
-            return null;
+        if (!isManagedBySpring()) {
+            return outer();
         }
         var current = CURRENT.get();
         if (current == null || current.ended) {
@@ -35,6 +39,15 @@ final class Transactions implements TransactionSynchronization {
         }
         TransactionSynchronizationManager.registerSynchronization(current);
         return current.ending ? null : current.work;
+    }
+
+    /** Returns false between Spring's transactional methods, even if the thread has a JTA transaction. */
+    static boolean isManagedBySpring() {
+        return TransactionSynchronizationManager.isSynchronizationActive();
+    }
+
+    private static @Nullable CacheTransaction outer() {
+        return HAS_JTA ? JtaTransactions.current() : null;
     }
 
     /** Runs before the application's callbacks, which may read the caches. */

@@ -25,6 +25,7 @@ class AdapterArchitectureTest {
                 .resideInAnyPackage(
                         "java..",
                         "javax.cache..",
+                        "jakarta.transaction",
                         "org.jspecify..",
                         "org.springframework..",
                         "org.aopalliance..",

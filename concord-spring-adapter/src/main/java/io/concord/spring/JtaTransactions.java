@@ -1,0 +1,121 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
+import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.transaction.jta.JtaTransactionManager;
+
+/** Ends a {@link CacheTransaction} with a JTA transaction that Spring has not begun. Loaded only if spring-tx and JTA are present. */
+final class JtaTransactions implements Synchronization {
+    private static final System.Logger LOG = System.getLogger(JtaTransactions.class.getName());
+
+    // Justification: static, because a transaction belongs to its thread, whatever context the cache belongs to.
+    private static final List<WeakReference<JtaTransactionManager>> MANAGERS = new CopyOnWriteArrayList<>();
+    private static final Map<Object, JtaTransactions> JOINED = new ConcurrentHashMap<>();
+
+    private final CacheTransaction work = new CacheTransaction();
+    private final Object key;
+    private volatile boolean ended;
+
+    private interface Registry {
+        void register(Synchronization callback) throws RollbackException, SystemException;
+    }
+
+    private JtaTransactions(Object key) {
+        this.key = key;
+    }
+
+    /** Finds the transaction managers of a context and its parents. */
+    static void watchAll(ListableBeanFactory beans) {
+        BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, JtaTransactionManager.class, false, false)
+                .values()
+                .forEach(JtaTransactions::watch);
+    }
+
+    /** Ignores a bean that is no JTA transaction manager. */
+    static void watch(Object bean) {
+        if (bean instanceof JtaTransactionManager manager) {
+            MANAGERS.removeIf(known -> known.refersTo(null));
+            if (MANAGERS.stream().noneMatch(known -> known.refersTo(manager))) {
+                MANAGERS.add(new WeakReference<>(manager));
+            }
+        }
+    }
+
+    /** Returns the transaction of this thread; null if it has none, or if it is too late to join it. */
+    static @Nullable CacheTransaction current() {
+        for (var known : MANAGERS) {
+            var manager = known.get();
+            try {
+                var work = manager == null ? null : current(manager);
+                if (work != null) {
+                    return work;
+                }
+            } catch (RollbackException | SystemException | IllegalStateException e) {
+                LOG.log(Level.DEBUG, "The caches cannot join the JTA transaction", e);
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable CacheTransaction current(JtaTransactionManager spring)
+            throws RollbackException, SystemException {
+        var registry = spring.getTransactionSynchronizationRegistry();
+        if (registry != null) {
+            return isOpen(registry.getTransactionStatus())
+                    ? join(registry.getTransactionKey(), registry::registerInterposedSynchronization)
+                    : null;
+        }
+        var manager = spring.getTransactionManager();
+        var transaction = manager == null ? null : manager.getTransaction();
+        return transaction != null && isOpen(transaction.getStatus())
+                ? join(transaction, transaction::registerSynchronization)
+                : null;
+    }
+
+    private static boolean isOpen(int status) {
+        return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
+    }
+
+    private static @Nullable CacheTransaction join(Object key, Registry registry)
+            throws RollbackException, SystemException {
+        var joined = JOINED.get(key);
+        if (joined == null) {
+            joined = new JtaTransactions(key);
+            registry.register(joined);
+            JOINED.put(key, joined);
+        }
+        // A timeout ends a transaction on another thread, at any moment.
+        if (joined.ended) {
+            JOINED.remove(key);
+            return null;
+        }
+        return joined.work;
+    }
+
+    @Override
+    public void beforeCompletion() {}
+
+    /** A rollback counts as unknown, because some of the work has already run for Spring's early commit. */
+    @Override
+    public void afterCompletion(int status) {
+        ended = true;
+        JOINED.remove(key);
+        work.end(status == Status.STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN, CompletableFuture::join)
+                .toCompletableFuture()
+                .join();
+    }
+}
