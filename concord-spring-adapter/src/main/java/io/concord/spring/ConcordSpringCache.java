@@ -1,18 +1,14 @@
 package io.concord.spring;
 
-import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
-import io.concord.jcache.api.RefusedException;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheErrorHandler;
@@ -28,7 +24,8 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
  * <p>A key that cannot be stored, such as an object without {@code equals}, is never cached: reads miss, and puts and evictions
  * do nothing. Only {@code putIfAbsent} throws {@link io.concord.jcache.api.UnsupportedKeyException}.
  *
- * <p>{@code retrieve} never blocks a thread; code that depends on its result runs on the manager's executor. All other methods
+ * <p>{@code retrieve} waits for the cluster only in a thread's transaction, and for a method of {@code @Async}. Otherwise, code that
+ * depends on its result runs on the manager's executor. All other methods
  * wait for the cluster, at most {@code concord.client.timeout-millis}, unless {@link CacheSettings#awaitWrites} says otherwise.
  */
 public class ConcordSpringCache extends AbstractValueAdaptingCache {
@@ -37,6 +34,9 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     private final Reach reach;
     private final CachedResults results;
     private final Executor continuations;
+    private final Retrievals retrievals;
+    private final Puts puts;
+    private final UnwrappedAdvice unwrapped = new UnwrappedAdvice();
     private final DirectMisses directMisses = new DirectMisses();
 
     /** Carries the exception of a loader to all callers that wait for it. */
@@ -59,6 +59,8 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         this.reach = new Reach(cache.getName(), settings, outage, given.tagResolver());
         this.results = cache.results(reach);
         this.continuations = given.continuations();
+        this.puts = new Puts(this, results, reach, directMisses);
+        this.retrievals = new Retrievals(this, results, reach, continuations);
     }
 
     @Override
@@ -120,8 +122,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     private void missed(@Nullable MethodCall call, Object key) {
         if (call != null) {
-            call.missed(new MethodCall.Miss(this, key, results.stamp()));
-        } else if (settings.eviction().evictable().orElse(true)) {
+            call.missed(new MethodCall.Miss(this, key, results.snapshotKey(key), results.stamp()));
+            return;
+        }
+        unwrapped.check(getName());
+        if (settings.eviction().evictable().orElse(true)) {
             directMisses.missed(key, results.stamp());
         }
     }
@@ -153,68 +158,33 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     /** Completes with a {@code ValueWrapper}, or with null if the key does not exist. */
     @Override
+    // Justification: only Spring's interceptor can get null instead of a future. Other callers need no check.
+    @SuppressWarnings("NullAway")
     public CompletableFuture<?> retrieve(Object key) {
-        var call = MethodCall.current();
-        if (call != null) {
-            call.continuesLater();
+        if (MethodCall.current() == null) {
+            unwrapped.check(getName());
         }
-        var loads = evictingAtRollback(key);
-        return MethodCall.completingWithin(
-                call,
-                results.getAsync(key)
-                        .whenCompleteAsync(
-                                (found, failure) -> {
-                                    if (found == null && call != null) {
-                                        missed(call, key);
-                                        loads.set(true);
-                                    }
-                                },
-                                continuations)
-                        .thenApply(this::toValueWrapper));
+        return retrievals.read(key, this::toValueWrapper);
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
-        var loads = evictingAtRollback(key);
+        if (MethodCall.current() == null) {
+            unwrapped.check(getName());
+        }
         Supplier<CompletionStage<Object>> loader = () -> CompletableFuture.completedFuture(valueLoader)
-                .thenCompose(body -> {
-                    loads.set(true);
-                    return body.get();
-                })
+                .thenCompose(Supplier::get)
                 .<Object>thenApply(this::toStoreValue)
                 .exceptionallyCompose(
                         failure -> CompletableFuture.failedFuture(new LoadFailure(Stages.cause(failure))));
-        return MethodCall.completingWithin(
-                null,
-                results.getAsync(key, loader, continuations)
-                        .handleAsync(
-                                (stored, failure) -> {
-                                    if (failure != null) {
-                                        throw new CompletionException(
-                                                Stages.cause(failure) instanceof LoadFailure load
-                                                        ? load.getCause()
-                                                        : failure);
-                                    }
-                                    return (T) fromStoreValue(stored);
-                                },
-                                continuations));
-    }
-
-    /**
-     * Covers a load on another thread, which may use data of this thread's transaction. The load sets the returned flag when it begins.
-     */
-    private AtomicBoolean evictingAtRollback(Object key) {
-        var loads = new AtomicBoolean();
-        var transaction = Reach.currentTransaction();
-        if (transaction != null) {
-            transaction.atEnd(
-                    loads,
-                    outcome -> outcome != CacheTransaction.Outcome.COMMITTED && loads.get()
-                            ? reach.atTransactionEnd(results.evict(key))
-                            : CompletableFuture.completedFuture(outcome));
-        }
-        return loads;
+        return MethodCall.completingWithin(null, retrievals.load(key, loader).handle((stored, failure) -> {
+            if (failure != null) {
+                throw new CompletionException(
+                        Stages.cause(failure) instanceof LoadFailure load ? load.getCause() : failure);
+            }
+            return (T) fromStoreValue(stored);
+        }));
     }
 
     /**
@@ -223,48 +193,21 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
      */
     @Override
     public void put(Object key, @Nullable Object value) {
-        preparePut(key, value).run();
+        preparePut(key, value, false).run();
     }
 
-    /** Decides now whether a put is a load or a change. The put itself may run later. */
+    /** Decides now whether a put is a load or a change. A delayed put stores the key and the value as they are now. */
     final Runnable preparePut(Object key, @Nullable Object value) {
-        var call = MethodCall.current();
-        var write = call == null ? directPut(key) : methodPut(call, key);
+        return preparePut(key, value, Reach.currentTransaction() != null);
+    }
+
+    private Runnable preparePut(Object key, @Nullable Object value, boolean delayed) {
+        var write = puts.prepare(key, value, delayed);
         return () -> finish(
-                write.apply(storable(key, value)),
-                false,
-                (handler, failure) -> handler.handleCachePutError(failure, this, key, value));
+                write.get(), false, (handler, failure) -> handler.handleCachePutError(failure, this, key, value));
     }
 
-    private Function<Object, CompletionStage<?>> methodPut(MethodCall call, Object key) {
-        var miss = call.missOf(this, key);
-        directMisses.take(key);
-        if (miss == null) {
-            return value -> reach.tolerating(results.put(key, value, Set.of()), RuntimeException.class);
-        }
-        if (call.hasCachePut()) {
-            return value -> reach.tolerating(results.fillOrEvict(key, value, miss.stamp()), RuntimeException.class);
-        }
-        // The stamp of another cluster proves nothing.
-        long stamp = miss.cache().cache.getCacheManager().equals(cache.getCacheManager()) ? miss.stamp() : 0;
-        if (call.isAsynchronous()) {
-            return value -> results.fill(key, value, stamp);
-        }
-        // After a commit the call is over, but its type still decides whether an existing value is replaced.
-        return value -> MethodCall.during(call, () -> results.fill(key, value, stamp));
-    }
-
-    private Function<Object, CompletionStage<?>> directPut(Object key) {
-        var stamp = directMisses.take(key);
-        return value -> {
-            var put = stamp.isPresent()
-                    ? reach.tolerating(results.fillOrEvict(key, value, stamp.getAsLong()), RefusedException.class)
-                    : results.put(key, value, Set.of());
-            return value instanceof Throwable ? reach.tolerating(put, RuntimeException.class) : put;
-        };
-    }
-
-    private Object storable(Object key, @Nullable Object value) {
+    final Object storable(Object key, @Nullable Object value) {
         if (value == null && !isAllowNullValues()) {
             evict(key);
         }
@@ -323,7 +266,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return finish(results.clear(), immediately, (handler, failure) -> handler.handleCacheClearError(failure, this));
     }
 
-    /** Waits for a write as the settings say. For an asynchronous method, its result waits instead of the thread. */
+    /** Waits for a write as the settings say. For an asynchronous method, its result waits, and gets the failure. */
     private boolean finish(
             CompletionStage<?> write, boolean immediately, BiConsumer<CacheErrorHandler, RuntimeException> report) {
         var awaited = reach.awaited(write, immediately);
@@ -331,7 +274,10 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         if (call == null || !call.isAsynchronous()) {
             return Stages.await(awaited);
         }
-        call.endAfter(awaited, continuations, report);
+        if (retrievals.staysOnThread(call)) {
+            awaited.exceptionally(failure -> false).toCompletableFuture().join();
+        }
+        call.asynchronous().endAfter(awaited, continuations, report);
         return false;
     }
 }

@@ -10,25 +10,35 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * their registration, so two of them enclose those of the decorator. Loaded only if spring-tx is present.
  */
 final class DelayedPuts implements TransactionSynchronization {
+    private final @Nullable Object value;
     private @Nullable MethodCall call;
     private @Nullable MethodCall before;
     private boolean entered;
 
-    private DelayedPuts() {}
+    private DelayedPuts(@Nullable Object value) {
+        this.value = value;
+    }
 
     /** Marks the beginning of a call's puts. Returns null outside of a transaction. */
-    static @Nullable DelayedPuts begin() {
+    static @Nullable DelayedPuts begin(@Nullable Object value) {
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             return null;
         }
-        var puts = new DelayedPuts();
+        var puts = new DelayedPuts(value);
         TransactionSynchronizationManager.registerSynchronization(puts);
         return puts;
     }
 
     /** Marks their end. Not needed if all puts have reached their caches. */
     void end(MethodCall owner) {
+        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+            return;
+        }
         call = owner;
+        var cache = owner.missedCache();
+        if (cache != null && value != null) {
+            owner.snapshots().ofResult(cache, value);
+        }
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCommit() {

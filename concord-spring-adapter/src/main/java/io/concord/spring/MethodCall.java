@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CachedResults;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -8,18 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.cache.interceptor.CacheErrorHandler;
-import org.springframework.cache.interceptor.CachePutOperation;
-import org.springframework.util.ClassUtils;
+import org.springframework.util.ObjectUtils;
 
 /**
  * One call of a method with cache annotations. It is current on a thread while Spring's cache interceptor works for it there, and
@@ -27,27 +23,31 @@ import org.springframework.util.ClassUtils;
  */
 final class MethodCall implements MethodInvocation {
     private static final ThreadLocal<@Nullable MethodCall> CURRENT = new ThreadLocal<>();
-    private static final boolean HAS_REACTOR =
-            ClassUtils.isPresent("reactor.core.publisher.Flux", MethodCall.class.getClassLoader());
-    private static final CompletableFuture<?> NO_WRITES = CompletableFuture.completedFuture(true);
 
     private final MethodInvocation invocation;
     private final AbstractCacheInvoker aspect;
+    private final CallerContext context;
+    private final Thread caller = Thread.currentThread();
 
     // The steps of a call follow each other, even if they change threads.
     private @Nullable List<Miss> misses;
-    private CompletableFuture<?> writes = NO_WRITES;
-    private boolean mayWrite;
     private @Nullable CacheTransaction work;
     private @Nullable DelayedPuts delayed;
+    private @Nullable CallSnapshots snapshots;
+    private @Nullable AsynchronousResult result;
     private int puts;
 
-    /** A read of this call that returned no value. */
-    record Miss(ConcordSpringCache cache, Object key, long stamp) {}
+    /** A read of this call that returned no value. The snapshot is that of the key. */
+    record Miss(ConcordSpringCache cache, Object key, Supplier<@Nullable Object> snapshot, long stamp) {}
 
-    MethodCall(MethodInvocation invocation, AbstractCacheInvoker aspect) {
+    MethodCall(MethodInvocation invocation, AbstractCacheInvoker aspect, CallerContext context) {
         this.invocation = invocation;
         this.aspect = aspect;
+        this.context = context;
+    }
+
+    MethodCall(MethodInvocation invocation, AbstractCacheInvoker aspect) {
+        this(invocation, aspect, new CallerContext(null));
     }
 
     static @Nullable MethodCall current() {
@@ -97,49 +97,82 @@ final class MethodCall implements MethodInvocation {
     /** Runs Spring's interceptor. An asynchronous result ends only after the writes of this call. */
     @Nullable Object intercept(MethodInterceptor interceptor) throws Throwable {
         var before = enter(this);
-        Object result;
+        Object returned;
         try {
-            result = interceptor.invoke(this);
+            returned = interceptor.invoke(this);
         } finally {
             CURRENT.set(before);
-            if (delayed != null && misses != null && (puts < misses.size() || hasCachePut())) {
-                delayed.end(this);
-            }
+            afterPuts();
         }
-        if (!mayWrite || !isAsynchronous()) {
-            return result;
-        }
-        if (result instanceof CompletableFuture<?> future) {
-            return completingWithin(
-                    null,
-                    future.handle((value, failure) -> writes)
-                            .thenCompose(all -> all)
-                            .thenCompose(written -> future));
-        }
-        return HAS_REACTOR && result != null ? ReactiveCalls.toCaller(result, this) : result;
+        return result == null || returned == null ? returned : result.toCaller(returned);
     }
 
     /** Runs the body of the method. */
     @Override
     public @Nullable Object proceed() throws Throwable {
-        mayWrite = true;
-        var before = enter(null);
-        Object result;
+        if (isAsynchronous()) {
+            return asynchronous().fromBody();
+        }
+        Object returned = null;
         try {
-            result = invocation.proceed();
+            returned = runBody();
+            return returned;
+        } finally {
+            beforePuts(ObjectUtils.unwrapOptional(returned));
+        }
+    }
+
+    @Nullable Object runBody() throws Throwable {
+        var before = enter(null);
+        try {
+            return invocation.proceed();
         } finally {
             CURRENT.set(before);
-            if (misses != null && Reach.HAS_TRANSACTIONS && !isAsynchronous()) {
-                delayed = DelayedPuts.begin();
+        }
+    }
+
+    /** Marks the beginning of the puts, which a decorator may delay until the caller's commit. */
+    void beforePuts(@Nullable Object value) {
+        if (misses != null && Reach.HAS_TRANSACTIONS && isOnCallersThread()) {
+            delayed = DelayedPuts.begin(value);
+        }
+    }
+
+    void afterPuts() {
+        var begun = delayed;
+        if (begun != null && misses != null && isOnCallersThread()) {
+            delayed = null;
+            if (puts < misses.size() || CachedMethod.hasCachePut(this)) {
+                begun.end(this);
             }
         }
-        if (!isAsynchronous()) {
-            return result;
+    }
+
+    boolean isOnCallersThread() {
+        return Thread.currentThread() == caller;
+    }
+
+    AbstractCacheInvoker aspect() {
+        return aspect;
+    }
+
+    AsynchronousResult asynchronous() {
+        if (result == null) {
+            result = new AsynchronousResult(this, context);
         }
-        if (result instanceof CompletableFuture<?> future) {
-            return completingWithin(this, future);
+        return result;
+    }
+
+    CallSnapshots snapshots() {
+        if (snapshots == null) {
+            snapshots = new CallSnapshots(getArguments());
         }
-        return HAS_REACTOR && result != null ? ReactiveCalls.fromBody(result, this) : result;
+        return snapshots;
+    }
+
+    /** Returns the first cache that had no value, if any. */
+    @Nullable CachedResults missedCache() {
+        return misses == null || misses.isEmpty() ? null : misses.get(0).cache().results();
     }
 
     /** Returns the type of the values that Spring stores for this method. */
@@ -151,11 +184,7 @@ final class MethodCall implements MethodInvocation {
     }
 
     boolean isAsynchronous() {
-        var type = getMethod().getReturnType();
-        return aspect instanceof CacheAspectSupport
-                && (type == CompletableFuture.class
-                        || type == CompletionStage.class
-                        || (HAS_REACTOR && ReactiveCalls.isReactive(getMethod())));
+        return aspect instanceof CacheAspectSupport && AsynchronousResult.isReturnedBy(getMethod());
     }
 
     /**
@@ -167,11 +196,6 @@ final class MethodCall implements MethodInvocation {
             work = new CacheTransaction();
         }
         return work;
-    }
-
-    /** Notes that Spring continues after its interceptor has returned. */
-    void continuesLater() {
-        mayWrite = true;
     }
 
     void missed(Miss miss) {
@@ -190,44 +214,12 @@ final class MethodCall implements MethodInvocation {
         var own = misses.stream()
                 .filter(miss -> miss.cache().equals(cache) && miss.key().equals(key))
                 .findFirst();
-        if (hasCachePut()) {
+        if (CachedMethod.hasCachePut(this)) {
             own.ifPresent(misses::remove);
             return own.orElse(null);
         }
         // For an asynchronous method, Spring reads only the first cache, and fills all.
         return own.orElse(misses.get(0));
-    }
-
-    boolean hasCachePut() {
-        var target = getThis();
-        var source = aspect instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
-        var operations = source == null || target == null
-                ? null
-                : source.getCacheOperations(getMethod(), AopProxyUtils.ultimateTargetClass(target));
-        return operations != null && operations.stream().anyMatch(CachePutOperation.class::isInstance);
-    }
-
-    /** Delays the asynchronous result until a write has ended. Its failure goes to the application's error handler. */
-    void endAfter(CompletionStage<?> write, Executor executor, BiConsumer<CacheErrorHandler, RuntimeException> report) {
-        mayWrite = true;
-        var begun = write.toCompletableFuture();
-        writes = CompletableFuture.allOf(
-                writes,
-                begun.handleAsync(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                report.accept(aspect.getErrorHandler(), Stages.unchecked(Stages.cause(failure)));
-                            }
-                            return true;
-                        },
-                        begun.isDone() ? Runnable::run : executor));
-    }
-
-    /** Returns the writes so far and forgets them, so that a new subscription does not see their failure. */
-    CompletableFuture<?> takeWrites() {
-        var taken = writes;
-        writes = NO_WRITES;
-        return taken;
     }
 
     @Override

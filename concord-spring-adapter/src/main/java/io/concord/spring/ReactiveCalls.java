@@ -1,14 +1,17 @@
 package io.concord.spring;
 
 import java.lang.reflect.Method;
-import java.util.function.UnaryOperator;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import org.springframework.core.KotlinDetector;
+import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.util.context.Context;
 
 /**
@@ -26,27 +29,81 @@ final class ReactiveCalls {
                 || KotlinDetector.isSuspendingFunction(method);
     }
 
+    /** Spring expects the declared type with {@code sync}. Otherwise it may cast the result to Reactor's types. */
     static Object fromBody(Object result, MethodCall call) {
-        return adapted(result, body -> bounded(body, null, call));
-    }
-
-    static Object toCaller(Object result, MethodCall call) {
-        var joined = Reach.HAS_TRANSACTIONS ? ReactiveTransactions.join(call) : Mono.empty();
-        var written = Mono.defer(() -> Mono.fromFuture(call.takeWrites(), true)).then(Mono.empty());
-        return adapted(
-                result,
-                cached -> joined.thenMany(bounded(cached, call, null))
-                        .onErrorResume(failure -> written.then(Mono.error(failure)))
-                        .concatWith(written));
-    }
-
-    private static Object adapted(Object result, UnaryOperator<Flux<Object>> change) {
         var adapter = ADAPTERS.getAdapter(result.getClass());
         if (adapter == null) {
             return result;
         }
-        var changed = change.apply(Flux.from(adapter.toPublisher(result)));
-        return adapter.fromPublisher(adapter.isMultiValue() ? changed : changed.singleOrEmpty());
+        var body = bounded(Flux.from(adapter.toPublisher(result)), null, call);
+        if (CachedMethod.isSync(call)) {
+            return converted(body, adapter);
+        }
+        var expected = call.asynchronous().read() == null ? adapter : declared(call, adapter);
+        return expected.isMultiValue()
+                ? withSnapshots(body, call).doOnComplete(() -> call.beforePuts(null))
+                : body.singleOrEmpty().doOnSuccess(call::beforePuts);
+    }
+
+    private static Flux<Object> withSnapshots(Flux<Object> body, MethodCall call) {
+        var cache = call.missedCache();
+        return cache == null
+                ? body
+                : Flux.defer(() -> {
+                    var elements = call.snapshots().newElements();
+                    return body.doOnNext(element -> elements.add(cache.snapshotValue(element)));
+                });
+    }
+
+    static Object toCaller(Object result, MethodCall call) {
+        var adapter = ADAPTERS.getAdapter(result.getClass());
+        if (adapter == null) {
+            return result;
+        }
+        var joined = Reach.HAS_TRANSACTIONS ? ReactiveTransactions.join(call) : Mono.empty();
+        var written = Mono.defer(() -> Mono.fromFuture(call.asynchronous().takeWrites(), true))
+                .then(Mono.empty());
+        var cached = bounded(Flux.from(adapter.toPublisher(result)), call, null).doOnEach(signal -> call.afterPuts());
+        return converted(
+                joined.thenMany(afterRead(cached, call, declared(call, adapter)))
+                        .onErrorResume(failure -> written.then(Mono.error(AsynchronousResult.original(failure))))
+                        .concatWith(written),
+                call.getMethod().getReturnType().isInstance(result) ? adapter : declared(call, adapter));
+    }
+
+    /** After a read that has missed, Spring's publisher works only once. A retry subscribes to that of the method instead. */
+    private static Flux<Object> afterRead(Flux<Object> cached, MethodCall call, ReactiveAdapter adapter) {
+        var result = call.asynchronous();
+        var read = result.read();
+        if (read == null) {
+            return cached;
+        }
+        var first = result.subscribesWithContext()
+                ? cached.subscribeOn(
+                        Schedulers.fromExecutor(result.withContext(Schedulers.boundedElastic()::schedule)), false)
+                : cached;
+        var subscribed = new AtomicBoolean();
+        return Flux.defer(() -> !subscribed.getAndSet(true)
+                ? first
+                : Mono.fromFuture(read.handle((found, failure) -> found == null && CachedMethod.onlyLoads(call)))
+                        .flatMapMany(missed -> missed ? body(result, adapter) : cached));
+    }
+
+    private static Flux<Object> body(AsynchronousResult result, ReactiveAdapter adapter) {
+        try {
+            return Flux.from(adapter.toPublisher(result.body()));
+        } catch (Throwable e) {
+            return Flux.error(e);
+        }
+    }
+
+    /** A suspending function declares no reactive type. */
+    private static ReactiveAdapter declared(MethodCall call, ReactiveAdapter actual) {
+        return Objects.requireNonNullElse(ADAPTERS.getAdapter(call.getMethod().getReturnType()), actual);
+    }
+
+    private static Object converted(Flux<Object> source, ReactiveAdapter adapter) {
+        return adapter.fromPublisher(adapter.isMultiValue() ? source : source.singleOrEmpty());
     }
 
     private static Flux<Object> bounded(Flux<Object> source, @Nullable MethodCall above, @Nullable MethodCall below) {

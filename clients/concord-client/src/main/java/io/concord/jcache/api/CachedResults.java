@@ -30,6 +30,19 @@ public interface CachedResults {
     long stamp();
 
     /**
+     * Remembers the state of a key for a later write. The supplier returns the key itself while it is unchanged. After a change,
+     * it returns a copy with the remembered state, or null if that state cannot be stored.
+     */
+    default Supplier<@Nullable Object> snapshotKey(Object key) {
+        return () -> key;
+    }
+
+    /** Like {@link #snapshotKey}, for a value. */
+    default Supplier<@Nullable Object> snapshotValue(Object value) {
+        return () -> value;
+    }
+
+    /**
      * Stores a loaded value, unless its key or a tag has changed since the stamp. A failure is only reported to the policy. With a
      * coherent near cache, the stage may complete first; later reads of the key then wait for the write.
      */

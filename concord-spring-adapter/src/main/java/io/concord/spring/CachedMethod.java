@@ -1,0 +1,54 @@
+package io.concord.spring;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.core.MethodClassKey;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ConcurrentReferenceHashMap;
+
+/** Answers questions about the annotations of a called method. */
+final class CachedMethod {
+    private static final Map<MethodClassKey, Boolean> OF_ASYNC = new ConcurrentReferenceHashMap<>();
+
+    private CachedMethod() {}
+
+    static boolean isOfAsync(MethodCall call) {
+        var type = targetClass(call);
+        return OF_ASYNC.computeIfAbsent(
+                new MethodClassKey(call.getMethod(), type),
+                key -> AnnotatedElementUtils.hasAnnotation(type, Async.class)
+                        || AnnotatedElementUtils.hasAnnotation(
+                                AopUtils.getMostSpecificMethod(call.getMethod(), type), Async.class));
+    }
+
+    static boolean hasCachePut(MethodCall call) {
+        return operations(call).stream().anyMatch(CachePutOperation.class::isInstance);
+    }
+
+    static boolean onlyLoads(MethodCall call) {
+        return operations(call).stream().allMatch(CacheableOperation.class::isInstance);
+    }
+
+    static boolean isSync(MethodCall call) {
+        return operations(call).stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
+    }
+
+    private static Collection<CacheOperation> operations(MethodCall call) {
+        var source = call.aspect() instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
+        var operations = source == null ? null : source.getCacheOperations(call.getMethod(), targetClass(call));
+        return operations == null ? List.of() : operations;
+    }
+
+    private static Class<?> targetClass(MethodCall call) {
+        var target = call.getThis();
+        return target == null ? call.getMethod().getDeclaringClass() : AopProxyUtils.ultimateTargetClass(target);
+    }
+}

@@ -1,0 +1,104 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CachedResults;
+import java.io.Serializable;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.core.annotation.MergedAnnotations;
+
+/** Keeps the arguments and the result of a call as they were, where the caller continues before the cache does. */
+final class CallSnapshots {
+    private final @Nullable Object[] arguments;
+    private final List<Argument> shared = new ArrayList<>(0);
+    private @Nullable List<Supplier<@Nullable Object>> elements;
+    private @Nullable Supplier<@Nullable Object> result;
+    private @Nullable Object returned;
+    private boolean raced;
+
+    private record Argument(int index, Object given, Supplier<@Nullable Object> snapshot) {}
+
+    /** @param arguments the array that the method gets */
+    CallSnapshots(@Nullable Object[] arguments) {
+        this.arguments = arguments;
+    }
+
+    /** Remembers the arguments of a method that may run after its caller has continued. */
+    void ofArguments(CachedResults cache, Object key) {
+        for (int i = 0; i < arguments.length; i++) {
+            var given = arguments[i];
+            if (given == null) {
+                continue;
+            }
+            if (given instanceof Serializable || given instanceof Collection) {
+                shared.add(new Argument(i, given, cache.snapshotValue(given)));
+            }
+            if (given == key || key instanceof SimpleKey) {
+                shared.add(new Argument(i, given, cache.snapshotKey(given)));
+            }
+        }
+    }
+
+    /** Gives the method copies of the arguments that the caller has changed. */
+    void beforeBody(Method method) {
+        for (var argument : shared) {
+            int index = argument.index();
+            if (arguments[index] == argument.given()) {
+                var asCalled = argument.snapshot().get();
+                if (method.getParameterTypes()[index].isInstance(asCalled)) {
+                    arguments[index] = asCalled;
+                }
+            }
+        }
+    }
+
+    void afterBody() {
+        raced = shared.stream()
+                .anyMatch(each -> arguments[each.index()] == each.given()
+                        && each.snapshot().get() != each.given());
+    }
+
+    /** Returns whether the method may have seen other arguments than those of the key. */
+    boolean isRaced() {
+        return raced;
+    }
+
+    /** Begins the elements of one subscription. Their subscriber gets them before the cache gets their list. */
+    List<Supplier<@Nullable Object>> newElements() {
+        elements = new ArrayList<>();
+        return elements;
+    }
+
+    void ofResult(CachedResults cache, Object value) {
+        returned = value;
+        result = delayed(cache, value);
+    }
+
+    /** Returns a value of a put as the method has returned it; null if that state is lost. */
+    @Nullable Object asReturned(Object value) {
+        if (elements != null && value instanceof List<?> list && list.size() == elements.size()) {
+            var emitted = new ArrayList<@Nullable Object>();
+            elements.forEach(element -> emitted.add(element.get()));
+            return emitted.contains(null) ? null : emitted;
+        }
+        return result != null && value == returned ? result.get() : value;
+    }
+
+    /** Takes the snapshot for a put after the commit. A changed entity is not stored: the commit may have raised its version. */
+    static Supplier<@Nullable Object> delayed(CachedResults cache, Object value) {
+        var snapshot = cache.snapshotValue(value);
+        return () -> {
+            var before = snapshot.get();
+            return before != value && isEntity(value) ? null : before;
+        };
+    }
+
+    private static boolean isEntity(Object value) {
+        return MergedAnnotations.from(value.getClass(), MergedAnnotations.SearchStrategy.SUPERCLASS)
+                .isPresent("jakarta.persistence.Entity");
+    }
+}

@@ -1,0 +1,52 @@
+package io.concord.spring;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Runs the steps of a load on the thread that waits for it. Later steps run on another executor. */
+final class WaitingThread implements Executor {
+    private final LinkedBlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
+    private final Executor afterwards;
+    private boolean released;
+
+    WaitingThread(Executor afterwards) {
+        this.afterwards = afterwards;
+    }
+
+    @Override
+    public void execute(Runnable step) {
+        if (!offer(step)) {
+            afterwards.execute(step);
+        }
+    }
+
+    private synchronized boolean offer(Runnable step) {
+        return !released && steps.add(step);
+    }
+
+    synchronized void release() {
+        offer(() -> {});
+        released = true;
+    }
+
+    private synchronized boolean isDone() {
+        return released && steps.isEmpty();
+    }
+
+    /** Runs steps until the release. An interrupt only sets the flag, because no other thread may run the method. */
+    void work() {
+        while (!isDone()) {
+            next().run();
+        }
+    }
+
+    private Runnable next() {
+        try {
+            return steps.take();
+        } catch (InterruptedException e) {
+            var step = next();
+            Thread.currentThread().interrupt();
+            return step;
+        }
+    }
+}
