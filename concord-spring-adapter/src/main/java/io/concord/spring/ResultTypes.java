@@ -2,10 +2,12 @@ package io.concord.spring;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.springframework.core.GenericTypeResolver;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -16,6 +18,9 @@ import org.springframework.util.ConcurrentReferenceHashMap;
 final class ResultTypes {
     /** Each hit in memory needs the type, and finding it takes longer than the hit. */
     private static final Map<MethodClassKey, Type> KNOWN = new ConcurrentReferenceHashMap<>();
+
+    /** Ends recursive bounds, such as {@code T extends Comparable<T>}. */
+    private static final int DEPTH_MAX = 6;
 
     private ResultTypes() {}
 
@@ -33,15 +38,11 @@ final class ResultTypes {
         if (KotlinDetector.isSuspendingFunction(method)) {
             return Object.class;
         }
-        var declared = method.getGenericReturnType();
-        if (declared instanceof Class && !asynchronous && method.getReturnType() != Optional.class) {
-            return declared;
-        }
-        var type = ResolvableType.forType(GenericTypeResolver.resolveType(declared, target));
+        var type = returned(method, target);
         if (asynchronous) {
             var adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
             var content = type.getGeneric();
-            if (content.resolve() == null || content.resolve() == Optional.class) {
+            if (content.toClass() == Object.class || content.resolve() == Optional.class) {
                 // Whether Spring unwraps this Optional depends on the annotation's "sync".
                 return Object.class;
             }
@@ -49,6 +50,26 @@ final class ResultTypes {
                     ? ResolvableType.forClassWithGenerics(List.class, content).getType()
                     : content.getType();
         }
-        return type.resolve() == Optional.class ? type.getGeneric().getType() : type.getType();
+        return type.resolve() == Optional.class ? resolved(type.getGeneric(), 0).getType() : type.getType();
+    }
+
+    /** The bean's own method may declare a narrower type than that of its interface. */
+    private static ResolvableType returned(Method method, Class<?> target) {
+        return resolved(ResolvableType.forMethodReturnType(AopUtils.getMostSpecificMethod(method, target), target), 0);
+    }
+
+    /** Replaces variables and wildcards by their arguments or upper bounds. */
+    private static ResolvableType resolved(ResolvableType type, int depth) {
+        if (type.getType() instanceof WildcardType wildcard && wildcard.getLowerBounds().length > 0) {
+            return ResolvableType.forClass(Object.class);
+        }
+        var raw = type.toClass();
+        var generics = type.getGenerics();
+        if (generics.length == 0 || generics.length != raw.getTypeParameters().length || depth == DEPTH_MAX) {
+            return ResolvableType.forClass(raw);
+        }
+        return ResolvableType.forClassWithGenerics(
+                raw,
+                Arrays.stream(generics).map(each -> resolved(each, depth + 1)).toArray(ResolvableType[]::new));
     }
 }

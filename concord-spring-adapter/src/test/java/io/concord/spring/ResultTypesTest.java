@@ -43,11 +43,38 @@ class ResultTypesTest {
             new EmbeddedManager(UnaryOperator.identity(), Map.of("concord.client.near-cache", "coherent"));
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 
-    static class Depot {
+    abstract static class Store<T> {
+        abstract T load();
+
+        @Cacheable("parcels")
+        public List<? extends T> inherited(int id) {
+            return List.of(load());
+        }
+
+        @Cacheable("parcels")
+        @SuppressWarnings("unchecked")
+        public <S extends T> Optional<S> bounded(int id) {
+            return Optional.of((S) load());
+        }
+
+        @Cacheable("parcels")
+        public Flux<T> inheritedFlux(int id) {
+            return Flux.just(load());
+        }
+    }
+
+    abstract static class ParcelStore<T> extends Store<Parcel<T>> {}
+
+    static class Depot extends ParcelStore<Long> {
         private final AtomicInteger loads = new AtomicInteger();
 
         public int loads() {
             return loads.get();
+        }
+
+        @Override
+        Parcel<Long> load() {
+            return loaded(PARCEL);
         }
 
         private <T> T loaded(T result) {
@@ -128,6 +155,12 @@ class ResultTypesTest {
         var transactions = new TransactionTemplate(new NoResources());
         return Stream.of(
                 change("7", 7L, depot -> depot.number(1)),
+                change(List.of(new Parcel<>("7")), List.of(PARCEL), depot -> depot.inherited(1)),
+                change(new Parcel<>("7"), Optional.of(PARCEL), depot -> depot.bounded(1)),
+                change(
+                        List.of(new Parcel<>("7")),
+                        PARCEL,
+                        depot -> depot.inheritedFlux(1).blockLast()),
                 change(null, 7L, depot -> depot.number(1)),
                 change(7, 7L, depot -> transactions.execute(status -> depot.number(1))),
                 change(new Parcel<>("7"), PARCEL, depot -> depot.sync(1)),

@@ -5,6 +5,7 @@ import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -12,10 +13,11 @@ import java.util.Set;
 
 /**
  * Finds the application's classes that a type declares: the type itself, its superclasses, the types of its fields with their
- * type arguments, the permitted subclasses of a sealed type, and recursively those that these declare.
+ * type arguments and bounds, the permitted subclasses of a sealed type, and recursively those that these declare.
  */
 public final class DeclaredTypes {
     private final Set<Class<?>> found = new LinkedHashSet<>();
+    private final Set<TypeVariable<?>> variables = new LinkedHashSet<>();
 
     private DeclaredTypes() {}
 
@@ -40,6 +42,8 @@ public final class DeclaredTypes {
             addType(array.getGenericComponentType());
         } else if (type instanceof WildcardType wildcard) {
             Arrays.stream(wildcard.getUpperBounds()).forEach(this::addType);
+        } else if (type instanceof TypeVariable<?> variable && variables.add(variable)) {
+            Arrays.stream(variable.getBounds()).forEach(this::addType);
         }
     }
 

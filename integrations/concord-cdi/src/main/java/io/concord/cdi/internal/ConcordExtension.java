@@ -74,7 +74,14 @@ public class ConcordExtension implements Extension {
         var point = found.getInjectionPoint();
         if (point.getQualifiers().stream().anyMatch(NamedCache.class::isInstance)
                 && point.getType() instanceof ParameterizedType cache) {
-            allowed.add(point.getMember().getDeclaringClass(), List.of(cache.getActualTypeArguments()));
+            var declaring = point.getMember().getDeclaringClass();
+            var arguments = new TypeArguments(
+                    point.getBean() == null ? declaring : point.getBean().getBeanClass());
+            allowed.add(
+                    declaring,
+                    Stream.of(cache.getActualTypeArguments())
+                            .map(arguments::resolve)
+                            .toList());
         }
     }
 

@@ -42,10 +42,14 @@ final class Operation implements CacheMethodDetails<Annotation> {
     private final AnnotatedMethod<?> method;
     private final Annotation annotation;
     private final String cacheName;
+    private final TypeArguments typeArguments;
+    private final Type returnType;
 
     private Operation(AnnotatedType<?> bean, AnnotatedMethod<?> method, Annotation annotation) {
         this.method = method;
         this.annotation = annotation;
+        typeArguments = new TypeArguments(bean.getJavaClass());
+        returnType = typeArguments.resolve(getMethod().getGenericReturnType());
         attributes = Attributes.of(annotation)
                 .or(bean.getAnnotation(CacheDefaults.class))
                 .or(method.getJavaMember().getDeclaringClass().getAnnotation(CacheDefaults.class));
@@ -115,16 +119,15 @@ final class Operation implements CacheMethodDetails<Annotation> {
     }
 
     boolean returnsStage() {
-        var type = getMethod().getReturnType();
-        return type == CompletionStage.class || type == CompletableFuture.class;
+        var type = returnType instanceof ParameterizedType generic ? generic.getRawType() : returnType;
+        return type.equals(CompletionStage.class) || type.equals(CompletableFuture.class);
     }
 
     Type resultType() {
-        var type = getMethod().getGenericReturnType();
         if (!returnsStage()) {
-            return type;
+            return returnType;
         }
-        return type instanceof ParameterizedType stage ? stage.getActualTypeArguments()[0] : Object.class;
+        return returnType instanceof ParameterizedType stage ? stage.getActualTypeArguments()[0] : Object.class;
     }
 
     /** Returns the types that declare the keys and values. */
@@ -139,10 +142,10 @@ final class Operation implements CacheMethodDetails<Annotation> {
             types.add(resultType());
             if (!result.exceptionCacheName().isEmpty()) {
                 types.addAll(attributes.included());
-                types.addAll(List.of(getMethod().getExceptionTypes()));
+                types.addAll(List.of(getMethod().getGenericExceptionTypes()));
             }
         }
-        return types;
+        return types.stream().map(typeArguments::resolve).toList();
     }
 
     @Override
