@@ -270,7 +270,8 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public CachedResults results(ResultPolicy policy) {
         var untyped = (ClusteredCache<Object, Object>) this;
-        return new ClusteredResults(untyped, untyped.background(), (LocalReads<Object>) open.local(), policy);
+        return new ClusteredResults(
+                untyped, untyped.background(), (LocalReads<Object>) open.local(), policy, manager.resends);
     }
 
     @Override

@@ -15,6 +15,8 @@ import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.near.Borrower;
 import io.concord.jcache.near.NearCache;
 import io.concord.jcache.operation.CallerThread;
+import io.concord.jcache.result.GroupedChanges;
+import io.concord.jcache.result.Resends;
 import io.concord.spi.EmbeddedLink;
 import java.lang.ref.WeakReference;
 import java.net.URI;
@@ -44,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
+    final Resends resends = new Resends();
     private final ConcordCachingProvider provider;
     private final URI uri;
     private final WeakReference<ClassLoader> classLoader;
@@ -185,6 +188,10 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
 
     @Override
     public CompletionStage<Long> evictTagAsync(String tag) {
+        return GroupedChanges.evictTag(tag, () -> deleteTagged(tag));
+    }
+
+    private CompletionStage<Long> deleteTagged(String tag) {
         requireOpen();
         return environment
                 .connection()

@@ -35,12 +35,22 @@ public final class CacheTransaction {
     }
 
     /**
-     * Starts all work in order on this thread, even if some of it fails. Later calls do nothing.
+     * Starts all work in order on this thread, even if some of it fails. Its changes form a {@link ChangeGroup}.
+     * Later calls do nothing.
      *
      * @param waiter waits for a part of the work before the next part starts; must not throw
      * @return completes when all work has ended
      */
     public CompletionStage<?> end(Outcome outcome, Consumer<CompletableFuture<?>> waiter) {
+        var group = new ChangeGroup();
+        var work = group.collect(() -> start(outcome, waiter));
+        return CompletableFuture.allOf(
+                work.toCompletableFuture(),
+                group.settle(ResultPolicy::atTransactionEnd).toCompletableFuture());
+    }
+
+    /** Like {@link #end}, for one of several parts of a transaction. The caller collects the changes of all parts in one group. */
+    public CompletionStage<?> start(Outcome outcome, Consumer<CompletableFuture<?>> waiter) {
         var all = List.copyOf(endings.values());
         endings.clear();
         CompletableFuture<?> ended = CompletableFuture.completedFuture(outcome);

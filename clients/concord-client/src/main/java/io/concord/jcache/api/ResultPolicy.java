@@ -34,6 +34,14 @@ public interface ResultPolicy {
         return Object.class;
     }
 
+    /**
+     * Returns whether the current thread computes a value for any cache. Its reads then skip a bounded near cache, because a value
+     * that is built from an old copy would outlive the bound.
+     */
+    default boolean isLoading() {
+        return false;
+    }
+
     /** Receives the reason why a loaded value was not stored. */
     void notStored(Throwable failure);
 

@@ -7,6 +7,8 @@ import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.jcache.near.NearCache;
+import io.concord.jcache.result.Resends;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore.Filled;
 import io.concord.jcache.result.ResultStore.Look;
@@ -34,6 +36,7 @@ public final class ClusteredResults implements CachedResults {
     private final ResultEntries entries;
     private final ResultState state;
     private final LocalReads<Object> local;
+    private final NearCache near;
     private final Predicate<Key> settled;
     private final Supplier<@Nullable Type> checkedType;
 
@@ -42,19 +45,25 @@ public final class ClusteredResults implements CachedResults {
             ConcordCache<Object, Object> cache,
             Call<Object, Object> background,
             LocalReads<Object> local,
-            ResultPolicy policy) {
+            ResultPolicy policy,
+            Resends resends) {
         this.cache = cache;
         this.steps = background.where();
         this.policy = policy;
         this.entries = new ResultEntries(cache, background, policy.keyPrefix());
-        this.state = new ResultState(entries, policy);
+        this.state = new ResultState(entries, policy, resends);
         this.local = local;
+        this.near = background.wiring().store().near();
         this.settled = state::isSettled;
         this.checkedType = () -> entries.checked(policy.resultType());
     }
 
     private @Nullable Object localHit(Object key) {
-        return local.get(entries.stored(key), settled, checkedType);
+        return skipsCopies() ? null : local.get(entries.stored(key), settled, checkedType);
+    }
+
+    private boolean skipsCopies() {
+        return near.isBounded() && policy.isLoading();
     }
 
     @Override
@@ -126,7 +135,11 @@ public final class ClusteredResults implements CachedResults {
     /** Returns null if the key cannot be stored and that counts as a miss. */
     private @Nullable Slot readable(Object key, Caller caller) {
         try {
-            return entries.slot(key, caller, policy.resultType());
+            var slot = entries.slot(key, caller, policy.resultType());
+            if (skipsCopies() && slot.scope() instanceof Scope.One one) {
+                near.invalidate(one.name());
+            }
+            return slot;
         } catch (UnsupportedKeyException e) {
             entries.count(false, System.nanoTime());
             if (policy.isMiss(e)) {

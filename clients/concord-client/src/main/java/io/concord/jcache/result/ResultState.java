@@ -4,6 +4,9 @@ import io.concord.core.model.Key;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.result.GroupedChanges.Change;
+import io.concord.jcache.result.GroupedChanges.Put;
+import io.concord.jcache.result.GroupedChanges.Target;
 import io.concord.jcache.result.ResultStore.Confirmation;
 import io.concord.jcache.result.ResultStore.Filled;
 import io.concord.jcache.result.ResultStore.Look;
@@ -17,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,16 +42,25 @@ public final class ResultState {
 
     private record Subject(ResultState cache, Scope scope, boolean changed) {}
 
-    public ResultState(ResultStore store, ResultPolicy policy) {
-        this(store, policy, EnumSet.allOf(Safeguard.class));
+    /** @param resends shared by the caches of a manager */
+    public ResultState(ResultStore store, ResultPolicy policy, Resends resends) {
+        this(store, policy, resends, EnumSet.allOf(Safeguard.class));
     }
 
-    ResultState(ResultStore store, ResultPolicy policy, Set<Safeguard> safeguards) {
+    ResultState(ResultStore store, ResultPolicy policy, Resends resends, Set<Safeguard> safeguards) {
         this.store = store;
         this.policy = policy;
         this.safeguards = safeguards;
-        this.unsettled = new Unsettled(store);
+        this.unsettled = new Unsettled(store, resends);
         this.loads = new SharedLoads(store, this);
+    }
+
+    ResultPolicy policy() {
+        return policy;
+    }
+
+    void delayReads(Scope scope, CompletionStage<?> until) {
+        unsettled.track(scope, until);
     }
 
     boolean has(Safeguard safeguard) {
@@ -126,19 +139,27 @@ public final class ResultState {
     /** Removes only an existing entry: otherwise the late loads of a popular key would invalidate each other for ever. */
     public CompletionStage<?> fillOrEvict(Slot slot, Object value, long stamp) {
         removeAtRollback(slot);
-        return change(
+        return grouped(
                 slot.scope(),
                 () -> slot.fill(value, policy.tags(slot.key(), value), stamp, true)
-                        .thenCompose(filled -> discardUnless(filled.existing() == null, slot.scope())));
+                        .thenCompose(filled -> discardUnless(filled.existing() == null, slot.scope())
+                                .thenApply(done -> filled.stored())),
+                stored -> stored);
     }
 
     public CompletionStage<?> put(Slot slot, Object value, Set<String> tags) {
         var scope = slot.scope();
+        var all = new LinkedHashSet<String>();
         var put = change(scope, () -> {
-            var all = new LinkedHashSet<>(policy.tags(slot.key(), value));
+            all.addAll(policy.tags(slot.key(), value));
             all.addAll(tags);
             return slot.put(value, all);
         });
+        GroupedChanges.ifCollecting(group -> group.add(new Put(
+                repeatable(scope, put, done -> true),
+                all,
+                store.sharesPuts(),
+                () -> change(scope, () -> slot.put(value, all)))));
         atEnd(scope, true, (due, outcome) -> {
             if (!has(outcome == Outcome.COMMITTED ? Safeguard.CONFIRM_AT_COMMIT : Safeguard.REMOVE_AT_ROLLBACK)) {
                 return Attempt.DONE;
@@ -150,11 +171,12 @@ public final class ResultState {
 
     /** The entry may have gone before the commit, and another caller may have loaded the old row. */
     private CompletionStage<?> confirm(Scope scope, CompletionStage<Confirmation> put) {
-        return change(
+        return grouped(
                 scope,
                 () -> put.thenCompose(Confirmation::confirm)
                         .exceptionally(failure -> false)
-                        .thenCompose(unchanged -> discardUnless(unchanged, scope)));
+                        .thenCompose(unchanged -> discardUnless(unchanged, scope)),
+                kept -> kept);
     }
 
     /** Runs a conditional write of the entry, once this instance's earlier changes are settled. */
@@ -168,8 +190,10 @@ public final class ResultState {
                     created,
                     outcome -> outcome == Outcome.COMMITTED
                             ? Attempt.DONE
-                            : policy.atTransactionEnd(
-                                    change(scope, () -> untouched.thenCompose(kept -> discardUnless(kept, scope)))));
+                            : policy.atTransactionEnd(grouped(
+                                    scope,
+                                    () -> untouched.thenCompose(kept -> discardUnless(kept, scope)),
+                                    kept -> kept)));
         }
         return created;
     }
@@ -182,7 +206,7 @@ public final class ResultState {
         if (has(Safeguard.EVICT_AT_END)) {
             atEnd(scope, true, (due, outcome) -> discard(due));
         }
-        return change(scope, removal);
+        return grouped(scope, removal, found -> false);
     }
 
     public CompletionStage<Boolean> clear() {
@@ -223,11 +247,27 @@ public final class ResultState {
     }
 
     private CompletionStage<?> discard(Scope scope) {
-        return change(scope, () -> discardUnless(false, scope));
+        return grouped(scope, () -> discardUnless(false, scope), kept -> false);
     }
 
+    /** Completes with {@code keep}. */
     private CompletionStage<Boolean> discardUnless(boolean keep, Scope scope) {
-        return keep ? Attempt.DONE : store.discard(scope).thenApply(done -> true);
+        return keep ? Attempt.DONE : store.discard(scope).thenApply(done -> false);
+    }
+
+    /** Starts a change as a part of this thread's group. {@code stored} tells from its result whether the entry has a value. */
+    private <T> CompletionStage<T> grouped(Scope scope, Supplier<CompletionStage<T>> write, Predicate<T> stored) {
+        var first = change(scope, write);
+        GroupedChanges.ifCollecting(group -> group.add(repeatable(scope, first, stored)));
+        return first;
+    }
+
+    private <T> Change repeatable(Scope scope, CompletionStage<T> first, Predicate<T> stored) {
+        return new Change(
+                new Target(this, scope),
+                first.thenApply(result -> stored.test(result) && store.sharesPuts())
+                        .toCompletableFuture(),
+                () -> change(scope, () -> discardUnless(false, scope)));
     }
 
     private <T> CompletionStage<T> change(Scope scope, Supplier<CompletionStage<T>> write) {

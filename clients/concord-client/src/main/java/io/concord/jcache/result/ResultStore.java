@@ -13,6 +13,11 @@ public interface ResultStore {
     /** Returns whether the caller of a load may continue before its value is stored. */
     boolean fillsInBackground();
 
+    /** Returns whether all instances get the value of a put. Otherwise they load the entry, as after an eviction. */
+    default boolean sharesPuts() {
+        return true;
+    }
+
     long nanoTime();
 
     /** Runs a short task after a delay. Returns its cancellation. */

@@ -3,6 +3,7 @@ package io.concord.jcache.result;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.RefusedException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ final class Unsettled {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ResultStore store;
+    private final Resends resends;
     private final Map<Scope, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
 
     /** Each value identifies one failure, so that an eviction settles only the failures before it. */
@@ -29,10 +31,23 @@ final class Unsettled {
 
     private volatile boolean owes;
     private boolean retrying;
-    private CompletableFuture<?> sending = Attempt.DONE;
 
-    Unsettled(ResultStore store) {
+    /** A remembered eviction. */
+    record Debt(ResultStore store, Scope scope, Object failure) {
+        /** Fails only if a later attempt may succeed. */
+        CompletionStage<?> send() {
+            return Attempt.of(() -> store.discard(scope)).handle((done, again) -> {
+                if (again != null && mayPass(again)) {
+                    throw new CompletionException(Attempt.cause(again));
+                }
+                return true;
+            });
+        }
+    }
+
+    Unsettled(ResultStore store, Resends resends) {
         this.store = store;
+        this.resends = resends;
     }
 
     boolean isEmpty() {
@@ -63,7 +78,12 @@ final class Unsettled {
         return CompletableFuture.allOf(underWay.values().toArray(CompletableFuture<?>[]::new));
     }
 
-    synchronized void owe(Scope scope) {
+    void owe(Scope scope) {
+        resends.owe(this, scope);
+    }
+
+    /** Only for {@link Resends}, which takes its own lock first. */
+    synchronized void remember(Scope scope) {
         var covered = owed.size() >= OWED_MAX || owed.containsKey(Scope.ALL);
         if (covered) {
             // A clear does not replace the eviction of a tag, which concerns other caches, too.
@@ -82,42 +102,24 @@ final class Unsettled {
     private synchronized void retryLater() {
         retrying = owes;
         if (retrying) {
-            store.after(RETRY_NANOS, () -> send().whenComplete((sent, failure) -> retryLater()));
+            store.after(RETRY_NANOS, () -> resends.send().whenComplete((sent, failure) -> retryLater()));
         }
     }
 
     /** Sends the remembered evictions. Fails if the cluster does not confirm them. */
     CompletionStage<Boolean> paid() {
-        return owes ? send().thenCompose(sent -> paid()) : Attempt.DONE;
+        return owes ? resends.send().thenCompose(sent -> paid()) : Attempt.DONE;
     }
 
-    private CompletionStage<?> send() {
-        var sent = new CompletableFuture<Boolean>();
-        Map<Scope, Object> due;
-        synchronized (this) {
-            if (!sending.isDone()) {
-                return sending;
-            }
-            sending = sent;
-            due = new LinkedHashMap<>(owed);
-        }
-        var evictions = due.entrySet().stream().map(debt -> pay(debt.getKey(), debt.getValue()));
-        CompletableFuture.allOf(evictions.toArray(CompletableFuture<?>[]::new))
-                .handle((done, failure) -> failure == null ? sent.complete(true) : sent.completeExceptionally(failure));
-        return sent;
+    synchronized List<Debt> debts() {
+        return owed.entrySet().stream()
+                .map(debt -> new Debt(store, debt.getKey(), debt.getValue()))
+                .toList();
     }
 
-    private CompletableFuture<?> pay(Scope scope, Object debt) {
-        return Attempt.of(() -> store.discard(scope)).handle((done, failure) -> {
-            if (failure != null && mayPass(failure)) {
-                throw new CompletionException(Attempt.cause(failure));
-            }
-            synchronized (this) {
-                owed.remove(scope, debt);
-                owes = !owed.isEmpty();
-            }
-            return true;
-        });
+    synchronized void forgetDebts() {
+        owed.clear();
+        owes = false;
     }
 
     /** Returns whether a later eviction may succeed, as after an outage or with a renewed token. */

@@ -44,8 +44,8 @@ class ResultSimulationTest {
     @CsvSource({"true, 30000", "false, 10000"})
     void a_loader_that_hangs_delays_others_for_a_bounded_time(boolean sameInstance, long millis) {
         var link = cluster.new Link();
-        var hung = new ResultState(link, failure -> {});
-        var other = sameInstance ? hung : new ResultState(link, failure -> {});
+        var hung = new ResultState(link, failure -> {}, new Resends());
+        var other = sameInstance ? hung : new ResultState(link, failure -> {}, new Resends());
         var returnedAt = new AtomicLong();
 
         hung.get(link.slot(1), CompletableFuture::new);
@@ -62,7 +62,7 @@ class ResultSimulationTest {
     @ValueSource(ints = {Unsettled.OWED_MAX, Unsettled.OWED_MAX + 1})
     void too_many_remembered_evictions_clear_the_cache(int evictions) {
         var link = cluster.new Link();
-        var state = new ResultState(link, failure -> {});
+        var state = new ResultState(link, failure -> {}, new Resends());
         state.fill(link.slot(0), "tea", link.stamp());
         cluster.run();
 

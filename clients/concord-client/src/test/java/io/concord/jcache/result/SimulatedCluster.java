@@ -80,13 +80,17 @@ final class SimulatedCluster {
     final class Link implements ResultStore {
         long brokenUntilMillis;
         int counted;
+        int requests;
+        int latencyMillis = 4;
+        boolean sharesPuts = true;
         private long lastArrivalMillis;
         private long known = 1;
         private final boolean coherent = random.nextBoolean();
 
         private <T> CompletionStage<T> send(Supplier<T> operation) {
+            requests++;
             var answer = new CompletableFuture<T>();
-            lastArrivalMillis = Math.max(lastArrivalMillis, millis + random.nextInt(4));
+            lastArrivalMillis = Math.max(lastArrivalMillis, millis + random.nextInt(latencyMillis));
             in(lastArrivalMillis - millis, () -> {
                 if (millis < brokenUntilMillis) {
                     if (random.nextInt(3) == 0) {
@@ -111,6 +115,11 @@ final class SimulatedCluster {
         @Override
         public boolean fillsInBackground() {
             return coherent;
+        }
+
+        @Override
+        public boolean sharesPuts() {
+            return sharesPuts;
         }
 
         @Override
@@ -233,7 +242,9 @@ final class SimulatedCluster {
 
             private boolean write(Stored entry) {
                 invalidate(scope());
-                entries.put(scope(), entry);
+                if (sharesPuts) {
+                    entries.put(scope(), entry);
+                }
                 return true;
             }
 

@@ -78,7 +78,7 @@ final class SimulatedShop {
         private @Nullable CacheTransaction current;
 
         Instance(Set<Safeguard> safeguards) {
-            state = new ResultState(link, this, safeguards);
+            state = new ResultState(link, this, new Resends(), safeguards);
         }
 
         @Override
