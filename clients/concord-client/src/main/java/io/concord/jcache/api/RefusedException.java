@@ -1,6 +1,9 @@
 package io.concord.jcache.api;
 
-/** Signals that the cluster refused an operation. Nothing was changed. A retry is refused, too, until the cause is removed. */
+/**
+ * Signals that the cluster refused an operation, or the client a result that would not come back equal.
+ * Nothing was changed. A retry is refused, too, until the cause is removed.
+ */
 public final class RefusedException extends ConcordCacheException {
     private static final long serialVersionUID = 1;
 

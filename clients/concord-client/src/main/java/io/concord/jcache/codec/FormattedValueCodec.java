@@ -39,10 +39,24 @@ record FormattedValueCodec<V>(ValueFormat<V> format, TaggedValueCodec<V> otherwi
     }
 
     @Override
+    public Value encodeResult(V value, Type resultType) {
+        var encoded = RoundTrip.writing(value, () -> encode(value));
+        otherwise.roundTrip().requireEqual(value, () -> decode(encoded), resultType);
+        return encoded;
+    }
+
+    @Override
     public @Nullable V decodeResult(Value value, Type resultType) {
-        return value.contentType().equals(format.contentType())
-                ? otherwise.fitting(decode(value), resultType)
-                : otherwise.decodeResult(value, resultType);
+        if (!value.contentType().equals(format.contentType())) {
+            return otherwise.decodeResult(value, resultType);
+        }
+        try {
+            var result = decode(value);
+            return result == null ? null : otherwise.fitting(result, resultType);
+        } catch (UndecodableException | Error e) {
+            // The method runs again. If the format cannot read the new result either, the log says why.
+            return null;
+        }
     }
 
     private static Throwable restored(Throwable failure) {

@@ -27,6 +27,15 @@ final class HibernateValues {
                 && (object instanceof Collection || object instanceof Map);
     }
 
+    /** Returns whether the object is a lazy collection, or the serialized form of a lazy proxy. */
+    static boolean isNotLoaded(Object object) throws ReflectiveOperationException {
+        var type = object.getClass();
+        return isCollection(object)
+                ? !(boolean) type.getMethod("wasInitialized").invoke(object)
+                : type.getName().startsWith("org.hibernate.proxy.")
+                        && type.getName().endsWith("SerializableProxy");
+    }
+
     /**
      * Returns a collection of the JDK for one of Hibernate, and any other object itself. A loaded proxy never arrives here: it
      * writes its entity in its place.
@@ -35,14 +44,14 @@ final class HibernateValues {
      */
     static Object detached(Object object) throws ReflectiveOperationException {
         var type = object.getClass();
-        if (type.getName().startsWith("org.hibernate.proxy.") && type.getName().endsWith("SerializableProxy")) {
+        if (!isCollection(object) && isNotLoaded(object)) {
             var name = type.getSuperclass().getDeclaredField("entityName");
             throw new NotLoadedException("reference to " + (name.trySetAccessible() ? name.get(object) : "an entity"));
         }
         if (!isCollection(object)) {
             return object;
         }
-        if (!(boolean) type.getMethod("wasInitialized").invoke(object)) {
+        if (isNotLoaded(object)) {
             throw new NotLoadedException(
                     "collection " + type.getMethod("getRole").invoke(object));
         }

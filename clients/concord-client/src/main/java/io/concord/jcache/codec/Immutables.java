@@ -56,7 +56,11 @@ public final class Immutables {
 
     /** Returns whether a value that was just decoded is immutable. No other code has the collections behind its unmodifiable views. */
     public static boolean isValue(Object decoded) {
-        return new Immutables(false).test(decoded);
+        try {
+            return new Immutables(false).test(decoded);
+        } catch (LinkageError | StackOverflowError e) {
+            return false;
+        }
     }
 
     private boolean test(@Nullable Object object) {

@@ -3,8 +3,8 @@ package io.concord.jcache.codec;
 import io.concord.jcache.api.UndecodableException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InvalidClassException;
-import java.io.InvalidObjectException;
+import java.io.ObjectStreamConstants;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.Set;
 import javax.cache.CacheException;
@@ -17,16 +17,20 @@ import org.jspecify.annotations.Nullable;
  * to encode it. Hashing time has no limit: a hostile writer of sets can delay a reader.
  */
 record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Shapes shapes) {
-    /** Stands for a result whose classes have changed or are gone. */
+    /** Stands for a result whose classes have changed, are gone or fail to read it. */
     static final Object OUTDATED = new Object();
 
     private static final String REMEDY =
             "; make it flatter or smaller, split it into several entries, or give the cache"
                     + " its own value format (io.concord.jcache.api.ValueFormatProvider)";
 
-    /** A serialized value, and whether it has objects that are stored by their fields. */
+    /**
+     * A serialized value, and whether it has objects that are stored by their fields.
+     *
+     * @param copy the value as it was read back; null if writing did not need that
+     */
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-    record Form(byte[] bytes, boolean hasFields) {
+    record Form(byte[] bytes, boolean hasFields, @Nullable Object copy) {
         char tag() {
             return hasFields ? KeyTags.OBJECT : KeyTags.SERIALIZED;
         }
@@ -37,7 +41,7 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         var bytes = buffer();
         try (var out = new ValueOutput(bytes, this)) {
             out.writeWhole(value);
-            return new Form(readable(bytes.toByteArray(), out, out.hasReplacements()), out.hasFields());
+            return readable(bytes.toByteArray(), out, out.hasReplacements(), out.hasFields());
         } catch (HibernateValues.NotLoadedException e) {
             throw unwritable("value", value, message(e), e);
         } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
@@ -51,7 +55,7 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         try (var out = new CheckedOutput(bytes, allowed)) {
             out.writeObject(value);
             out.flush();
-            return Optional.of(new Form(readable(bytes.toByteArray(), out, true), false));
+            return Optional.of(readable(bytes.toByteArray(), out, true, false));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             return Optional.empty();
         }
@@ -84,6 +88,11 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         }
     }
 
+    /** Returns the value as a reader would get it. */
+    Object copyOf(Form form) {
+        return form.copy() != null ? form.copy() : read(form.bytes(), ValueInput.Purpose.ENTRY);
+    }
+
     /** Reads a key. */
     Object read(byte[] bytes) {
         return read(bytes, null);
@@ -98,35 +107,29 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
         var filter = new SerialFilter(allowed, settings, bytes.length);
         try {
             return whole(bytes, filter, purpose);
-        } catch (IOException
-                | ClassNotFoundException
-                | RuntimeException
-                | LinkageError
-                | StackOverflowError
-                // The JDK throws this for an unmodifiable map that has a key without a value.
-                | InternalError e) {
-            if (purpose == ValueInput.Purpose.RESULT && filter.refusal() == null && isChangeOfClass(e)) {
+        } catch (OutOfMemoryError e) {
+            throw e;
+        } catch (Exception | Error e) {
+            if (purpose == ValueInput.Purpose.RESULT && filter.refusal() == null && isStream(bytes)) {
                 return OUTDATED;
             }
             throw new UndecodableException("a serialized object cannot be read: " + reason(filter, e), e);
         }
     }
 
-    private static boolean isChangeOfClass(Throwable failure) {
-        return failure instanceof ClassNotFoundException
-                || failure instanceof InvalidClassException
-                || failure instanceof InvalidObjectException;
+    private static boolean isStream(byte[] bytes) {
+        return bytes.length >= Short.BYTES && ByteBuffer.wrap(bytes).getShort() == ObjectStreamConstants.STREAM_MAGIC;
     }
 
     /** Verifies that the value can be read again. Most values are far below all limits, so that only the others are read here. */
-    private byte[] readable(byte[] bytes, CheckedOutput written, boolean always) {
+    private Form readable(byte[] bytes, CheckedOutput written, boolean always, boolean hasFields) {
         if (!always && isWithinLimits(bytes, written)) {
-            return bytes;
+            return new Form(bytes, hasFields, null);
         }
         var filter = new SerialFilter(allowed, settings, bytes.length);
         try {
-            whole(bytes, filter, always ? ValueInput.Purpose.PROOF : ValueInput.Purpose.ENTRY);
-            return bytes;
+            var copy = whole(bytes, filter, always ? ValueInput.Purpose.PROOF : ValueInput.Purpose.ENTRY);
+            return new Form(bytes, hasFields, copy);
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError | StackOverflowError e) {
             throw new CacheException("it could not be read again: " + reason(filter, e) + REMEDY, e);
         }

@@ -13,16 +13,28 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes values in Concord's own format: one byte for the type, followed by the text of a simple value, the bytes of an
  * array or a string, or a serialized object. Values of other programs are read by {@link ForeignValue}.
  */
-record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes) implements ValueCodec<V> {
+record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes, RoundTrip roundTrip)
+        implements ValueCodec<V> {
     static final String CONTENT_TYPE = "application/vnd.concord.value";
 
     private static final char BYTES = 'x';
     private static final char COMPRESSED = '%';
 
+    TaggedValueCodec(Class<V> type, Serial serial, long compressFromBytes) {
+        this(type, serial, compressFromBytes, new RoundTrip(serial.shapes(), new ValueParts()));
+    }
+
     @Override
     public Value encode(V value) {
+        return compressed(uncompressed(value, null));
+    }
 
-        var plain = uncompressed(value);
+    @Override
+    public Value encodeResult(V value, Type resultType) {
+        return compressed(RoundTrip.writing(value, () -> uncompressed(value, resultType)));
+    }
+
+    private Value compressed(Value plain) {
         int size = plain.asByteBuffer().remaining();
         if (compressFromBytes == 0 || size < compressFromBytes) {
             return plain;
@@ -31,7 +43,7 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes)
         return packed.length + 1 < size ? tagged(COMPRESSED, packed) : plain;
     }
 
-    private Value uncompressed(V value) {
+    private Value uncompressed(V value, @Nullable Type resultType) {
         if (value instanceof Labelled labelled) {
             var form = serial.write(labelled.value());
             return tagged(form.tag(), labelled.appendTo(form.bytes()));
@@ -52,6 +64,9 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes)
             return tagged(KeyTags.ENUM, Enums.text(constant, serial).getBytes(StandardCharsets.UTF_8));
         }
         var form = serial.write(value);
+        if (resultType != null) {
+            roundTrip.requireEqual(value, () -> serial.copyOf(form), resultType);
+        }
         return tagged(form.tag(), form.bytes());
     }
 

@@ -91,7 +91,7 @@ final class TypeFit {
             return value instanceof Object[] array
                     ? allFit(Arrays.asList(array), Resolved.ANY)
                     : fieldsFit(value, type);
-        } catch (IllegalAccessException | RuntimeException e) {
+        } catch (IllegalAccessException | RuntimeException | LinkageError | StackOverflowError e) {
             // Parts that cannot be inspected, such as a view of a lazy collection, do not prove a change.
             return true;
         }

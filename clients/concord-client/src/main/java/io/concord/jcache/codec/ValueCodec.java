@@ -14,6 +14,15 @@ public interface ValueCodec<V> {
     Value encode(V value);
 
     /**
+     * Like {@link #encode}, for the result of a cached method.
+     *
+     * @throws io.concord.jcache.api.RefusedException if the value would not come back equal
+     */
+    default Value encodeResult(V value, Type resultType) {
+        return encode(value);
+    }
+
+    /**
      * Returns the value that the store keeps in this form.
      *
      * @throws javax.cache.CacheException if this version of the application cannot read it
@@ -22,7 +31,7 @@ public interface ValueCodec<V> {
 
     /**
      * Like {@link #decode}, for the result of a cached method. Returns null if the fields of a class in it have changed since it was
-     * written, or if it does not fit the type.
+     * written, if such a class fails to read it, or if it does not fit the type.
      */
     @Nullable V decodeResult(Value value, Type resultType);
 }

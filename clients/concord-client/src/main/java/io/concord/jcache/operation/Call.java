@@ -2,6 +2,7 @@ package io.concord.jcache.operation;
 
 import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -51,9 +52,17 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
     }
 
     Content encoded(Key name, K key, V value, Tags tags) {
+        return encoded(name, key, value, tags, null);
+    }
+
+    /** @param resultType the type of a cached method's result, which must come back equal; null for a plain entry */
+    Content encoded(Key name, K key, V value, Tags tags, @Nullable Type resultType) {
         wiring.arguments().value(value);
         var store = wiring.store();
-        return new Content(store.keys().beside(name, key, store.values().encode(value)), tags);
+        var encoded = resultType == null
+                ? store.values().encode(value)
+                : store.values().encodeResult(value, resultType);
+        return new Content(store.keys().beside(name, key, encoded), tags);
     }
 
     /** Returns whether the store alone can decide a conditional change, because the client does not need to know the entry. */

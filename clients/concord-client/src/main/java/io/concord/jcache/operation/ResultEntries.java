@@ -55,7 +55,7 @@ final class ResultEntries implements ResultStore {
 
     Slot slot(Object key, Caller caller, @Nullable Type resultType) {
         requireOpen();
-        return new EntrySlot(key, new Call<>(reading.expecting(checked(resultType)), caller));
+        return new EntrySlot(key, new Call<>(reading.expecting(checked(resultType)), caller), resultType);
     }
 
     /** Returns the type that values must fit, or null if they are not checked. */
@@ -134,8 +134,10 @@ final class ResultEntries implements ResultStore {
         private final Object key;
         private final Key name;
         private final Call<Object, Object> call;
+        private final @Nullable Type resultType;
 
-        EntrySlot(Object key, Call<Object, Object> call) {
+        EntrySlot(Object key, Call<Object, Object> call, @Nullable Type resultType) {
+            this.resultType = resultType;
             this.key = key;
             this.name = call.name(stored(key));
             this.call = call;
@@ -206,14 +208,15 @@ final class ResultEntries implements ResultStore {
 
         @Override
         public CompletionStage<Filled> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
+            var content = call.encoded(
+                    name, stored(key), value, Tags.of(tags), resultType == null ? Object.class : resultType);
             if (replacing
                     && (stamp == 0
                             || wiring.writer().isConfigured()
                             || !wiring.expiry().isFixed())) {
-                return put(value, tags).thenApply(put -> new Filled(true, null));
+                return put(value, content).thenApply(put -> new Filled(true, null));
             }
             long since = System.nanoTime();
-            var content = call.encoded(name, stored(key), value, Tags.of(tags));
             var expiry = wiring.expiry().forCreation();
             if (expiry.isEmpty()) {
                 return CompletableFuture.completedFuture(new Filled(false, null));
@@ -256,7 +259,10 @@ final class ResultEntries implements ResultStore {
 
         @Override
         public CompletionStage<Confirmation> put(Object value, Set<String> tags) {
-            var content = call.encoded(name, stored(key), value, Tags.of(tags));
+            return put(value, call.encoded(name, stored(key), value, Tags.of(tags), resultType));
+        }
+
+        private CompletionStage<Confirmation> put(Object value, Content content) {
             return new Writes<>(background)
                     .put(new Writes.Encoded<>(stored(key), name, content), value)
                     .thenApply(done -> () -> background
