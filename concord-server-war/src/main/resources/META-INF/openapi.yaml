@@ -2404,6 +2404,7 @@ paths:
         - $ref: '#/components/parameters/deadline'
         - $ref: '#/components/parameters/fence'
         - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/cluster'
       requestBody: { $ref: '#/components/requestBodies/Batch' }
       responses:
         '200': { $ref: '#/components/responses/Batch' }
@@ -3834,6 +3835,15 @@ components:
         type: string
         format: date-time
       example: '2126-11-30T02:15:00.250Z'
+    cluster:
+      name: Concord-Cluster
+      in: header
+      description: >-
+        Id of the only cluster that may carry out the request, or `*` for any. Another cluster answers `unavailable`. The
+        response has the id of the node's cluster in the same header.
+      schema:
+        type: string
+      example: '*'
     fence:
       name: Concord-Fence
       in: header

@@ -25,11 +25,13 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests batches over HTTP: each operation has its own outcome, and a retry has no second effect. */
 @OnBothHosts
 class BatchIT {
+    private static final String CLUSTER = "Concord-Cluster";
 
     private final Host host;
 
@@ -143,6 +145,26 @@ class BatchIT {
                     .isEqualTo(404);
         }
         assertThat(Client.header(got, "X-Content-Type-Options")).isEqualTo("nosniff");
+    }
+
+    @Test
+    void a_request_for_another_cluster_changes_nothing_and_learns_the_id() throws IOException {
+        var client = client("n1", TokenGroup.WRITER);
+        var id = client.status().getString("clusterId");
+        var body = BatchCodec.encode(new BatchRequest(List.of(write("foreign-1", put("foreign", "tea")))));
+
+        var refused = List.of(
+                client.send("POST", "/v1/batch", body, "Content-Type", BatchCodec.MEDIA_TYPE, CLUSTER, "lost"),
+                client.send("GET", "/v1/watch", new byte[0], CLUSTER, "lost"),
+                client.put("batch/foreign", "tea", CLUSTER, "lost"));
+        var served = List.of(client.put("batch/own", "tea", CLUSTER, id), client.put("batch/any", "tea", CLUSTER, "*"));
+
+        assertThat(refused).extracting(Client::code).containsOnly("unavailable");
+        assertThat(client.get("batch/foreign").statusCode()).isEqualTo(404);
+        assertThat(served).allMatch(response -> response.statusCode() < 300);
+        assertThat(Stream.concat(refused.stream(), served.stream()))
+                .extracting(response -> Client.header(response, CLUSTER))
+                .containsOnly(id);
     }
 
     private Outcome outcome(String nodeId, BatchOperation operation) throws IOException {

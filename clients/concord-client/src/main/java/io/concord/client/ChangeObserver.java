@@ -15,6 +15,8 @@ public interface ChangeObserver<V> {
      * Called when changes were lost, because the client was cut off for so long that the cluster has forgotten them. An observer
      * that needs all changes must read the entries again. By default, this method logs a warning.
      *
+     * <p>Also called when the cluster was created again. The revision can then be lower than earlier ones.
+     *
      * @param revision the watch goes on with the changes after this one
      */
     default void gap(long revision) {

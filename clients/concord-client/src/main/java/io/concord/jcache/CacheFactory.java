@@ -77,6 +77,7 @@ record CacheFactory(
                         new CacheLifeCycle(
                                 name,
                                 resources(
+                                        environment.connection().onNewCluster(store::forgetCluster),
                                         beans,
                                         listeners,
                                         watch,

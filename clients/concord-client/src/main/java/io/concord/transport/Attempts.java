@@ -107,13 +107,14 @@ final class Attempts {
         return stamp != 0 || metRecall;
     }
 
-    /** Answers can overtake each other. Only the opening of a cache lowers the stamp, because the store may be a new one then. */
-    private void learnStamp(BatchResponse response) {
-        if (response.stamp() > stamp
-                || (response.stamp() != 0
+    /** Answers can overtake each other. Only the opening of a cache lowers the stamp: a new cluster of an earlier release names no id. */
+    private void learnStamp(BatchResponse response, Generation generation) {
+        long answered = generation.clientStamp(response.stamp());
+        if (answered > stamp
+                || (answered != 0
                         && response.replies().stream()
                                 .anyMatch(reply -> reply.outcome() instanceof DataOutcome.NamespaceReady))) {
-            stamp = response.stamp();
+            stamp = answered;
         }
     }
 
@@ -128,7 +129,7 @@ final class Attempts {
             return each(batch, pending -> new Verdict.Again(reason, true, false));
         }
         time.learn(replied.response().timeMillis(), now());
-        learnStamp(replied.response());
+        learnStamp(replied.response(), batch.generation());
         var verdicts = new ArrayList<Verdict>(replies.size());
         var troubles = new ArrayList<String>();
         for (int i = 0; i < replies.size(); i++) {

@@ -24,6 +24,7 @@ final class Batch {
     private final List<OperationQueue.Lane> lanes = new ArrayList<>();
     private long bytes;
     private volatile Optional<String> token = Optional.empty();
+    private volatile Generation generation = Generation.FIRST;
 
     Batch(Endpoint endpoint, int operationsMax, long bytesMax) {
         this.endpoint = endpoint;
@@ -66,6 +67,15 @@ final class Batch {
         return bytes;
     }
 
+    /** Sets the cluster that the batch is meant for. */
+    void addressTo(Generation receiver) {
+        generation = receiver;
+    }
+
+    Generation generation() {
+        return generation;
+    }
+
     /**
      * Returns the request to send now.
      *
@@ -80,9 +90,13 @@ final class Batch {
                 .orElse(timeoutNanos);
         return new Exchange.Post(
                 BatchCodec.encode(new BatchRequest(
-                        operations.stream().map(Pending::operation).toList(), wantsStamp)),
+                        operations.stream()
+                                .map(pending -> pending.operationFor(generation))
+                                .toList(),
+                        wantsStamp)),
                 attemptNanos(left),
-                AnswerLimit.bytesOf(operations));
+                AnswerLimit.bytesOf(operations),
+                generation);
     }
 
     /** Returns how long one attempt may take, of the time that is left. */

@@ -59,6 +59,7 @@ final class Dispatcher implements AutoCloseable {
 
     /** Queues an operation. Its stage fails at once if a limit is reached or the connection is closed. */
     void submit(Pending pending) {
+        pending.submittedIn(exchange.cluster().current());
         Optional<Failure> refusal;
         boolean sendsNow;
         synchronized (lock) {
@@ -161,6 +162,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void send(Batch batch) {
+        batch.addressTo(exchange.cluster().current());
         tokens.current()
                 .thenCompose(token -> exchange.post(
                         batch.endpoint().uri(),

@@ -13,10 +13,16 @@ interface Exchange extends Sender {
      * @param body an encoded {@link io.concord.core.protocol.batch.BatchRequest}
      * @param timeoutNanos how long the server may take
      * @param answerBytesMax the maximum size of the answer
+     * @param generation the cluster that the batch is meant for
      */
     // Justification: the record is never compared, and the array is never changed.
     @SuppressWarnings("ArrayRecordComponent")
-    record Post(byte[] body, long timeoutNanos, long answerBytesMax) {
+    record Post(byte[] body, long timeoutNanos, long answerBytesMax, Generation generation) {
+        /** Creates a batch for any cluster. */
+        Post(byte[] body, long timeoutNanos, long answerBytesMax) {
+            this(body, timeoutNanos, answerBytesMax, Generation.FIRST);
+        }
+
         /** Returns the timeout as it is sent to the server: at least 1. */
         long timeoutMillis() {
             return Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos));
@@ -36,6 +42,9 @@ interface Exchange extends Sender {
      * @return completes like {@link #post}
      */
     CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos);
+
+    /** Returns the identity of the cluster that answers. */
+    ClusterIdentity cluster();
 
     /** Returns false while DNS fails for the endpoint. */
     default boolean canConnect(URI endpoint) {

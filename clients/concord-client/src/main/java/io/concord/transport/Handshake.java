@@ -1,6 +1,7 @@
 package io.concord.transport;
 
 import io.concord.core.model.Escaped;
+import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.SingleRequest;
 import io.concord.core.protocol.client.EndpointAddress;
@@ -65,13 +66,13 @@ final class Handshake {
      *
      * @param token must be a valid header value; an earlier HTTP request has checked that
      */
-    Opened open(Socket socket, URI endpoint, Optional<String> token) throws IOException {
+    Opened open(Socket socket, URI endpoint, Optional<String> token, Generation generation) throws IOException {
         connect(socket, endpoint);
         var channel = isSecure(endpoint) ? secured(socket, endpoint) : socket;
         var in = new BufferedInputStream(channel.getInputStream());
         var out = channel.getOutputStream();
         var key = newKey();
-        var answer = ask(upgrade(endpoint, token, key), out, in, "101");
+        var answer = ask(upgrade(endpoint, token, key, generation), out, in, "101");
         check(answer, key);
         return new Opened(in, out, !answer.header(PROTOCOL).isEmpty());
     }
@@ -139,7 +140,7 @@ final class Handshake {
         }
     }
 
-    private static String upgrade(URI endpoint, Optional<String> token, String key) {
+    private static String upgrade(URI endpoint, Optional<String> token, String key, Generation generation) {
         return String.join(
                 "\r\n",
                 "GET " + EndpointAddress.path(endpoint) + Routes.CONNECTION + " HTTP/1.1",
@@ -148,6 +149,7 @@ final class Handshake {
                 "Upgrade: websocket",
                 "Sec-WebSocket-Version: 13",
                 "Sec-WebSocket-Key: " + key,
+                Headers.CLUSTER + ": " + generation.clusterId(),
                 PROTOCOL + ": " + SingleRequest.SUBPROTOCOL,
                 token.map(given -> "Authorization: Bearer " + given + "\r\n").orElse(""));
     }

@@ -1,6 +1,7 @@
 package io.concord.transport;
 
 import io.concord.core.model.Limits;
+import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchCodec;
@@ -42,6 +43,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
      */
     private static final long HELD_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
+    private final ClusterIdentity cluster = new ClusterIdentity();
     private final Timer timer;
     private final Executor aside;
     private final HostNames names;
@@ -71,13 +73,19 @@ final class HttpExchange implements Exchange, AutoCloseable {
     }
 
     @Override
+    public ClusterIdentity cluster() {
+        return cluster;
+    }
+
+    @Override
     public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
         var request = request(endpoint, Routes.BATCH + "?" + timeout(post.timeoutMillis()), token)
                 .header("Content-Type", BatchCodec.MEDIA_TYPE)
-                .POST(HttpRequest.BodyPublishers.ofByteArray(post.body()))
-                .build();
+                .POST(HttpRequest.BodyPublishers.ofByteArray(post.body()));
         return answer(
-                send(request, post.timeoutNanos() + GRACE_NANOS, post.answerBytesMax()), AnswerReader::read, endpoint);
+                sendTo(post.generation(), request, post.timeoutNanos() + GRACE_NANOS, post.answerBytesMax()),
+                AnswerReader::read,
+                endpoint);
     }
 
     @Override
@@ -85,7 +93,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
             URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos) {
         var timeout = Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)) + "ms";
         var builder = request(endpoint, request.with(QueryParameters.TIMEOUT, timeout), token);
-        var sent = send(builder.build(), timeoutNanos + heldNanos + GRACE_NANOS, ANSWER_BYTES_MAX);
+        var sent = sendTo(cluster.current(), builder, timeoutNanos + heldNanos + GRACE_NANOS, ANSWER_BYTES_MAX);
         var answer = answer(sent, AnswerReader::readOther, endpoint);
         if (heldNanos > HELD_NANOS_MAX) {
             var limit = timer.after(
@@ -159,6 +167,18 @@ final class HttpExchange implements Exchange, AutoCloseable {
         if (ended != null) {
             end.of(ended);
         }
+    }
+
+    /** Sends a request that only one cluster may carry out. Cancelling the result ends the request. */
+    private CompletableFuture<HttpResponse<byte[]>> sendTo(
+            Generation generation, HttpRequest.Builder request, long timeoutNanos, long answerBytesMax) {
+        var sent = send(request.header(Headers.CLUSTER, generation.clusterId()).build(), timeoutNanos, answerBytesMax);
+        var answered = sent.thenApply(response -> {
+            cluster.learn(generation, response.headers());
+            return response;
+        });
+        answered.whenComplete((response, failure) -> sent.cancel(true));
+        return answered;
     }
 
     private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request, long timeoutNanos, long answerBytesMax) {

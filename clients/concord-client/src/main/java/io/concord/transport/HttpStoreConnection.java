@@ -115,6 +115,11 @@ public final class HttpStoreConnection implements StoreConnection {
     }
 
     @Override
+    public Subscription onNewCluster(Runnable listener) {
+        return http.cluster().onChange(listener);
+    }
+
+    @Override
     public long nanoTime() {
         return link == null ? System.nanoTime() : link.nanoTime();
     }

@@ -4,9 +4,13 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** An exchange that reports its answers to {@link Liveness}, and ends the attempts that an avoided member holds. */
+/**
+ * An exchange that reports its answers to {@link Liveness}, and ends the attempts that an avoided member holds. It discards late
+ * replies of a cluster that has been replaced.
+ */
 final class JudgedExchange implements Exchange {
     private static final Answer AVOIDED = new Answer.NotServed("the member is silent or has no majority", true);
+    private static final Answer REPLACED = new Answer.NotServed("another cluster has replaced this one", true);
 
     private final Exchange exchange;
     private final Liveness liveness;
@@ -17,8 +21,17 @@ final class JudgedExchange implements Exchange {
     }
 
     @Override
+    public ClusterIdentity cluster() {
+        return exchange.cluster();
+    }
+
+    @Override
     public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
-        return exchange.post(endpoint, token, post).thenApply(answer -> reported(endpoint, answer));
+        return exchange.post(endpoint, token, post)
+                .thenApply(
+                        answer -> answer instanceof Answer.Replied && !cluster().accepts(post.generation())
+                                ? REPLACED
+                                : reported(endpoint, answer));
     }
 
     @Override

@@ -42,7 +42,8 @@ final class LoanRequests {
         var post = new Exchange.Post(
                 BatchCodec.encode(new BatchRequest(List.of(pending.operation()), true)),
                 TIMEOUT_NANOS,
-                AnswerLimit.bytesOf(List.of(pending)));
+                AnswerLimit.bytesOf(List.of(pending)),
+                exchange.cluster().current());
         var outcome = tokens.current()
                 .thenCompose(
                         token -> exchange.post(endpoint.uri(), token, post).thenApply(answer -> outcome(answer, token)))

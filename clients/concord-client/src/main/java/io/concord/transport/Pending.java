@@ -22,6 +22,7 @@ final class Pending {
     private final Target target;
     private final CompletableFuture<Reply> stage = new CompletableFuture<>();
     private BatchOperation operation;
+    private Generation generation = Generation.FIRST;
     private long number;
     private long caller;
     private long submittedNanos;
@@ -63,6 +64,16 @@ final class Pending {
         caller = Thread.currentThread().getId();
         submittedNanos = nowNanos;
         leftNanos = Math.min(leftNanos, timeoutNanos);
+    }
+
+    /** Records the cluster that the revisions in the operation come from. */
+    void submittedIn(Generation current) {
+        generation = current;
+    }
+
+    /** Returns the operation as it is sent to this cluster. */
+    BatchOperation operationFor(Generation receiver) {
+        return receiver.translate(operation, generation);
     }
 
     /** Orders operations by their deadlines, and those with the same deadline by their submission. */

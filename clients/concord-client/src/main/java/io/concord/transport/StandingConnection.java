@@ -46,6 +46,7 @@ final class StandingConnection {
     private final Owner owner;
     private final TransportEnvironment environment;
     private final boolean takesNewTokens;
+    private final Generation generation;
     private final Map<Long, Request> underWay = new ConcurrentHashMap<>();
 
     /** The plain socket below TLS, because closing that one never waits. */
@@ -95,11 +96,22 @@ final class StandingConnection {
      * @param token with which the connection is opened
      * @param takesNewTokens if false, the connection sends no other token, and all requests count as sent with the first one
      */
-    StandingConnection(Owner owner, TransportEnvironment environment, Optional<String> token, boolean takesNewTokens) {
+    StandingConnection(
+            Owner owner,
+            TransportEnvironment environment,
+            Optional<String> token,
+            boolean takesNewTokens,
+            Generation generation) {
         this.owner = owner;
         this.environment = environment;
         this.token = token;
         this.takesNewTokens = takesNewTokens;
+        this.generation = generation;
+    }
+
+    /** Returns the only cluster that accepts the handshake. */
+    Generation generation() {
+        return generation;
     }
 
     /** Returns whether a request would count as sent with this token. */
@@ -250,7 +262,7 @@ final class StandingConnection {
     void run(Handshake handshake, URI endpoint) {
         var timeout = later(handshake.timeout().toNanos(), () -> end("the handshake got no answer in time"));
         try {
-            var opened = handshake.open(socket, endpoint, token);
+            var opened = handshake.open(socket, endpoint, token, generation);
             timeout.run();
             takesSingleRequests = opened.takesSingleRequests();
             writer = new FrameWriter(opened.out(), environment.callbacks(), this::broke);

@@ -54,9 +54,14 @@ final class StandingExchange implements Exchange, AutoCloseable {
     }
 
     @Override
+    public ClusterIdentity cluster() {
+        return http.cluster();
+    }
+
+    @Override
     public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
         var line = line(endpoint);
-        var connection = line.connection;
+        var connection = line.connectionTo(post.generation());
         Supplier<CompletableFuture<Answer>> byHttp = () -> line.openAfter(http.post(endpoint, token, post), token);
         return connection == null
                 ? byHttp.get()
@@ -71,7 +76,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
             return http.send(endpoint, token, request, timeoutNanos, heldNanos);
         }
         var line = line(endpoint);
-        var connection = line.connection;
+        var connection = line.connectionTo(cluster().current());
         Supplier<CompletableFuture<Answer>> byHttp =
                 () -> line.openAfter(http.send(endpoint, token, request, timeoutNanos, heldNanos), token);
         return connection == null || !connection.takesSingleRequests()
@@ -89,8 +94,12 @@ final class StandingExchange implements Exchange, AutoCloseable {
                         : post(endpoint, token, emptyBatch(timeoutNanos)));
     }
 
-    private static Post emptyBatch(long timeoutNanos) {
-        return new Post(BatchCodec.encode(new BatchRequest(List.of())), timeoutNanos, AnswerLimit.bytesOf(List.of()));
+    private Post emptyBatch(long timeoutNanos) {
+        return new Post(
+                BatchCodec.encode(new BatchRequest(List.of())),
+                timeoutNanos,
+                AnswerLimit.bytesOf(List.of()),
+                cluster().current());
     }
 
     @Override
@@ -132,6 +141,18 @@ final class StandingExchange implements Exchange, AutoCloseable {
 
         Line(URI endpoint) {
             this.endpoint = endpoint;
+        }
+
+        /** Returns the connection if it leads to this cluster. Ends a connection to a cluster that has been replaced. */
+        @Nullable StandingConnection connectionTo(Generation generation) {
+            var present = connection;
+            if (present == null || present.generation().number() == generation.number()) {
+                return present;
+            }
+            if (!cluster().accepts(present.generation())) {
+                present.end("another cluster has replaced this one");
+            }
+            return null;
         }
 
         /**
@@ -244,7 +265,11 @@ final class StandingExchange implements Exchange, AutoCloseable {
                 return Optional.empty();
             }
             opening = new StandingConnection(
-                    this, environment, token, Handshake.isSecure(endpoint) || !names.dependsOnDns(endpoint));
+                    this,
+                    environment,
+                    token,
+                    Handshake.isSecure(endpoint) || !names.dependsOnDns(endpoint),
+                    cluster().current());
             return Optional.of(opening);
         }
 

@@ -46,7 +46,8 @@ public interface StoreConnection extends AutoCloseable {
 
     /**
      * Returns the stamp for a {@link DataOperation.Fill} whose load begins now: the newest one of the answers so far. It is 0 until
-     * a {@link DataOperation.OpenCache} has succeeded, which proves that all members know stamps.
+     * a {@link DataOperation.OpenCache} has succeeded, which proves that all members know stamps. After a
+     * {@linkplain #onNewCluster new cluster} it continues to rise, so do not compare it with stamps in outcomes.
      */
     default long stamp() {
         return 0;
@@ -66,6 +67,17 @@ public interface StoreConnection extends AutoCloseable {
         return read(await).thenApply(Reply::outcome);
     }
 
+    /**
+     * Calls a listener whenever another cluster has replaced the known one, until the subscription is closed. The listener discards
+     * everything that depends on the old cluster's revisions, stamps or ids. It must not block or throw.
+     *
+     * <p>The new cluster carries out nothing before all listeners have returned. It alone answers the operations that are submitted
+     * during or after the call. Either cluster may answer an earlier operation.
+     */
+    default Subscription onNewCluster(Runnable listener) {
+        return () -> {};
+    }
+
     /** Returns the clock for times to live: {@link System#nanoTime}, plus the time by which an embedded store was advanced. */
     default long nanoTime() {
         return System.nanoTime();
@@ -78,7 +90,7 @@ public interface StoreConnection extends AutoCloseable {
     @Override
     void close();
 
-    /** A watch that continues until it is closed or the cluster refuses it. */
+    /** A listener, or a watch that continues until it is closed or the cluster refuses it. */
     interface Subscription extends AutoCloseable {
         /** Ends the watch without waiting. A call to the observer may still be running; no other follows. Idempotent. */
         @Override

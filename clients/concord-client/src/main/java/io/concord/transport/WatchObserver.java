@@ -33,7 +33,8 @@ public interface WatchObserver {
 
     /**
      * Called when changes were lost, because the store discarded them before they could be sent. A commit that had begun does not
-     * end. The next events are those after {@code resumeRevision}.
+     * end. The next events are those after {@code resumeRevision}. Also called when another cluster has replaced the
+     * known one; the revision can then be lower than earlier ones.
      */
     void gap(long resumeRevision);
 

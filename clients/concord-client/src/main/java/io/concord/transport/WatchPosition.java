@@ -1,6 +1,9 @@
 package io.concord.transport;
 
 import io.concord.core.model.Entry;
+import io.concord.core.model.Namespace;
+import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.watch.WatchFrame;
 import java.util.Optional;
 
@@ -15,6 +18,7 @@ final class WatchPosition implements WatchFrame.Handler<WatchPosition> {
     private static final long NONE = 0;
 
     private final WatchObserver observer;
+    private Generation generation = Generation.FIRST;
     private boolean begun;
     private boolean lost;
     private long next = NEWEST;
@@ -29,6 +33,25 @@ final class WatchPosition implements WatchFrame.Handler<WatchPosition> {
     /** Returns the first revision that has not been reported completely, or {@link #NEWEST}. */
     long next() {
         return next;
+    }
+
+    /** Returns path and query of the next stream. In another cluster than the last stream's, it starts after a gap. */
+    String nextStream(Namespace namespace, Generation receiver) {
+        if (receiver.number() != generation.number()) {
+            generation = receiver;
+            lose();
+        }
+        return Request.get(Routes.WATCH)
+                .with(QueryParameters.NAMESPACE, namespace.name())
+                .with(QueryParameters.PREFIX, observer.prefix().isEmpty() ? null : observer.prefix())
+                .with(QueryParameters.PREVIOUS, observer.wantsPrevious() ? "true" : null)
+                .with(QueryParameters.FROM_REVISION, next() == NEWEST ? null : next())
+                .target();
+    }
+
+    /** Returns the cluster that the position belongs to. */
+    Generation generation() {
+        return generation;
     }
 
     /** Records that the store has discarded the next changes. The next stream starts with {@link #NEWEST}. */

@@ -3,8 +3,7 @@ package io.concord.transport;
 import io.concord.core.format.FormatException;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.core.protocol.QueryParameters;
-import io.concord.core.protocol.Routes;
+import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.client.ErrorAnswer;
 import io.concord.core.protocol.watch.WatchFrame;
 import io.concord.core.protocol.watch.WatchFrameReader;
@@ -20,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +53,8 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     private final TransportEnvironment environment;
     private final WatchPosition position;
     private final Backoff backoff;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Semaphore endOfPause = new Semaphore(0);
+    private volatile boolean closed;
     private volatile @Nullable CompletableFuture<HttpResponse<InputStream>> opening;
     private int endpoint;
     private int failures;
@@ -89,6 +89,13 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     /** Reads streams until the subscription is closed or refused. Never throws. */
     @Override
     public void run() {
+        var listening = exchange.cluster().onChange(this::endStream);
+        try (listening) {
+            followStreams();
+        }
+    }
+
+    private void followStreams() {
         while (!isClosed()) {
             for (int i = 0; i < endpoints.size() && liveness.isAvoided(endpoints.get(endpoint)); i++) {
                 nextEndpoint();
@@ -111,7 +118,12 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
 
     @Override
     public void close() {
-        closed.countDown();
+        closed = true;
+        endStream();
+    }
+
+    private void endStream() {
+        endOfPause.release();
         var request = opening;
         if (request != null) {
             abort(request);
@@ -124,7 +136,7 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     }
 
     private boolean isClosed() {
-        return closed.getCount() == 0;
+        return closed;
     }
 
     /** Reads one stream to its end. Returns why the watch must end; empty if another stream can continue it. */
@@ -134,7 +146,9 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         if (http == null) {
             throw new IOException("the connection is closed");
         }
-        var request = HttpExchange.request(uri, path(), token)
+        var generation = exchange.cluster().current();
+        var request = HttpExchange.request(uri, position.nextStream(namespace, generation), token)
+                .header(Headers.CLUSTER, generation.clusterId())
                 .header("Accept", WatchFrameWriter.MEDIA_TYPE)
                 .GET()
                 .build();
@@ -164,6 +178,7 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
             timeout.run();
         }
         try (var body = response.body()) {
+            exchange.cluster().learn(position.generation(), response.headers());
             if (response.statusCode() == OK) {
                 read(response, body);
                 return Optional.empty();
@@ -182,7 +197,7 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         try (var limited = new IdleLimit(body, SILENCE_MAX, environment.timer(), environment.callbacks())) {
             var reader = new WatchFrameReader(limited);
             var frame = reader.next();
-            while (frame.isPresent() && !isClosed()) {
+            while (frame.isPresent() && !isClosed() && exchange.cluster().accepts(position.generation())) {
                 failures = 0;
                 obstacle = null;
                 if (isInterrupted) {
@@ -259,24 +274,13 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
 
     private void pause() {
         try {
-            if (failures > 0 && closed.await(backoff.nanos(failures), TimeUnit.NANOSECONDS)) {
-                LOG.log(Level.DEBUG, () -> "the watch of '" + namespace + "' is closed");
+            if (failures > 0 && endOfPause.tryAcquire(backoff.nanos(failures), TimeUnit.NANOSECONDS)) {
+                LOG.log(Level.DEBUG, () -> "the watch of '" + namespace + "' ends its pause early");
             }
         } catch (InterruptedException e) {
-            closed.countDown();
+            closed = true;
             Thread.currentThread().interrupt();
         }
-    }
-
-    private String path() {
-        var from = position.next() == WatchPosition.NEWEST
-                ? ""
-                : "&" + QueryParameters.FROM_REVISION + "=" + position.next();
-        var prefix = observer.prefix().isEmpty()
-                ? ""
-                : "&" + QueryParameters.PREFIX + "=" + Request.encoded(observer.prefix());
-        return Routes.WATCH + "?" + QueryParameters.NAMESPACE + "=" + Request.encoded(namespace.name()) + prefix
-                + (observer.wantsPrevious() ? "&" + QueryParameters.PREVIOUS + "=true" : "") + from;
     }
 
     private <T> T await(CompletableFuture<T> stage) throws IOException {

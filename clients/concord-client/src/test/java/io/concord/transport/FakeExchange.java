@@ -17,6 +17,7 @@ import java.util.function.Function;
 
 /** Endpoints in front of one store. They serve each request unless the test has planned another answer. Not thread-safe. */
 final class FakeExchange implements Exchange {
+    private final ClusterIdentity cluster = new ClusterIdentity();
     private final FakeStore store;
     private final Map<URI, Deque<Function<byte[], CompletableFuture<Answer>>>> plans = new HashMap<>();
     private final Map<URI, String> statuses = new HashMap<>();
@@ -30,6 +31,11 @@ final class FakeExchange implements Exchange {
 
     FakeExchange(FakeStore store) {
         this.store = store;
+    }
+
+    @Override
+    public ClusterIdentity cluster() {
+        return cluster;
     }
 
     @Override

@@ -55,7 +55,7 @@ class HandshakeTest {
             var handshake = new Handshake(ProxySelector.of(null), Optional.empty(), Duration.ofSeconds(20));
             var endpoint = URI.create("https://localhost:" + server.getLocalPort());
 
-            assertThatThrownBy(() -> handshake.open(socket, endpoint, Optional.empty()))
+            assertThatThrownBy(() -> handshake.open(socket, endpoint, Optional.empty(), Generation.FIRST))
                     .isInstanceOf(IOException.class);
 
             assertThat(hello.join()).contains("localhost");

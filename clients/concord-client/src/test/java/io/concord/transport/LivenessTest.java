@@ -70,6 +70,13 @@ class LivenessTest {
 
     /** Members that hold requests for locks, and give one answer to all other requests. */
     private final class Members implements Exchange {
+        private final ClusterIdentity cluster = new ClusterIdentity();
+
+        @Override
+        public ClusterIdentity cluster() {
+            return cluster;
+        }
+
         final Map<URI, Answer> answers = new HashMap<>();
         final List<URI> probed = new ArrayList<>();
         final List<URI> disconnected = new ArrayList<>();

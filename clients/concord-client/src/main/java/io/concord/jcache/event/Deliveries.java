@@ -82,6 +82,12 @@ final class Deliveries {
         upTo(revision).forEach(waiter -> waiter.complete(notificationUnknown(why)));
     }
 
+    /** Records that the watch continues after this revision. In a new cluster, that can be below the delivered one. */
+    synchronized void restartAt(long revision) {
+        delivered = Math.min(delivered, revision);
+        failures.keySet().removeIf(failed -> failed > revision);
+    }
+
     /** Fails all waiting stages, because the listeners will not be notified any more. */
     void end(String why) {
         upTo(Long.MAX_VALUE).forEach(waiter -> waiter.complete(notificationUnknown(why)));

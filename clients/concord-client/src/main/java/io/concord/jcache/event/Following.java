@@ -57,6 +57,8 @@ final class Following<K, V> implements WatchObserver, AutoCloseable {
 
     @Override
     public void begun(long revision) {
+        deliveries.restartAt(revision);
+        notifiedRevision = Math.min(notifiedRevision, revision);
         if (notifiedRevision > 0 && revision > notifiedRevision) {
             lost(revision, "the watch of the cache was refused meanwhile");
         } else {
@@ -102,6 +104,7 @@ final class Following<K, V> implements WatchObserver, AutoCloseable {
 
     @Override
     public void gap(long resumeRevision) {
+        deliveries.restartAt(resumeRevision);
         lost(resumeRevision, "the cluster no longer has the changes up to revision " + resumeRevision);
     }
 

@@ -48,6 +48,7 @@ public final class Borrower implements AutoCloseable {
         this.connection = connection;
         this.timer = timer;
         this.state = new LoanState(name(), safeguards, connection.nanoTime());
+        connection.onNewCluster(() -> step(now -> state.forgetCluster(name(), now)));
     }
 
     /** Names the process for operators. Takes the host from the environment, because DNS may block. */

@@ -78,6 +78,12 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
         entries.clear();
     }
 
+    /** Keeps nothing until the watch follows the new cluster. */
+    @Override
+    public void forgetCluster() {
+        end();
+    }
+
     @Override
     public void close() {
         closed = true;

@@ -160,6 +160,11 @@ final class CoherentNearCache implements LocalCopies {
     }
 
     @Override
+    public void forgetCluster() {
+        validated.forgetCluster();
+    }
+
+    @Override
     public void close() {
         validated.close();
         owner.closed(this);

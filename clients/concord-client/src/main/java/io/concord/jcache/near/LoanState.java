@@ -71,9 +71,9 @@ final class LoanState {
         }
     }
 
-    private final String client;
     private final Set<BorrowSafeguard> safeguards;
     private final Wishes wishes = new Wishes();
+    private String client;
     private Lateness lateness;
     private Loan.Term term;
     private @Nullable Holder holder;
@@ -130,6 +130,14 @@ final class LoanState {
         suspensions--;
         lateness = new Lateness(nowNanos);
         restEndNanos = nowNanos;
+    }
+
+    /** Drops all loans. A new cluster reuses the ids of holders, so only a new name keeps late holds from changing the next holder. */
+    void forgetCluster(String newName, long nowNanos) {
+        suspend(nowNanos);
+        farewell = null;
+        client = newName;
+        resume(nowNanos);
     }
 
     /** Returns the time until the next hold is due, or {@link #NEVER}. */

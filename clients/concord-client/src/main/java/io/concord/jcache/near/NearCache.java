@@ -49,6 +49,11 @@ public interface NearCache extends AutoCloseable, NearCacheStatistics {
     /** Discards all entries, and the results of all reads that are under way. */
     void invalidateAll();
 
+    /** Discards everything that is known about a cluster that has been replaced. */
+    default void forgetCluster() {
+        invalidateAll();
+    }
+
     /** Discards all entries. Idempotent; later reads go to the cluster. */
     @Override
     void close();

@@ -4,16 +4,19 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOutcome.Found;
 import io.concord.transport.StoreConnection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Keeps entries with their revision. At each read, asks the cluster whether that is still the current revision.
  *
- * <p>Revisions are never reused, so such a read is linearizable. It saves bytes, but no round trip.
+ * <p>A cluster never reuses a revision, so such a read is linearizable. It saves bytes, but no round trip.
  */
 final class ValidatedNearCache implements NearCache {
     private final Reader reader;
     private final NearEntries entries;
+    private final AtomicInteger forgottenClusters = new AtomicInteger();
     private volatile boolean closed;
 
     ValidatedNearCache(StoreConnection connection, Namespace namespace, NearEntries entries) {
@@ -52,15 +55,26 @@ final class ValidatedNearCache implements NearCache {
     }
 
     @Override
+    public void forgetCluster() {
+        entries.clear();
+        forgottenClusters.incrementAndGet();
+    }
+
+    @Override
     public void close() {
         closed = true;
         entries.clear();
     }
 
+    /** Reads again if a new cluster may have compared the revision: it can have the same one for another value. */
     private CompletionStage<Found> read(Key key) {
+        int forgotten = forgottenClusters.get();
         var known = entries.get(key);
         return known.isEmpty()
                 ? reader.get(key)
-                : reader.getIfChanged(key, known.get().entry().orElseThrow().revision(), known.get());
+                : reader.getIfChanged(key, known.get().entry().orElseThrow().revision(), known.get())
+                        .thenCompose(found -> forgotten == forgottenClusters.get()
+                                ? CompletableFuture.completedStage(found)
+                                : reader.get(key));
     }
 }

@@ -74,6 +74,13 @@ public record EntryStore<K, V>(
         return new EntryStore<>(connection, namespace, opening, keys, values, unreadableIsMiss, near, recent, type);
     }
 
+    /** Discards what is known about a cluster that has been replaced. */
+    public void forgetCluster() {
+        near.forgetCluster();
+        recent.clear();
+        opening.forgetCluster();
+    }
+
     /** Returns the operations for one caller. {@code left} is the time that an operation has. */
     public Access<K, V> on(Caller where, Duration left) {
         return new Access<>(this, where, left);

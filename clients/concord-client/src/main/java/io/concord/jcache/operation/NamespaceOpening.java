@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ public final class NamespaceOpening implements AutoCloseable {
     private Attempt attempt = new Attempt(true);
     private volatile boolean open;
     private volatile boolean reopens;
+    private final AtomicInteger forgottenClusters = new AtomicInteger();
 
     /** The refusal of a full store to create the namespace. Earlier releases refuse that even if the namespace exists. */
     private volatile @Nullable Throwable noRoom;
@@ -63,6 +65,16 @@ public final class NamespaceOpening implements AutoCloseable {
         open = false;
         attempt.outdated = true;
         return begin();
+    }
+
+    /**
+     * Lets the next operation, or one under way, create the namespace with its settings in a new cluster. An idle cache creates
+     * nothing, because a restore needs an empty cluster.
+     */
+    synchronized void forgetCluster() {
+        forgottenClusters.incrementAndGet();
+        open = false;
+        attempt.outdated = true;
     }
 
     /** See {@link io.concord.jcache.api.ConcordCache#useForResults}. */
@@ -125,9 +137,10 @@ public final class NamespaceOpening implements AutoCloseable {
 
     /** @param ifEmpty the answer of a cache that reopens itself while a full store has no room for its namespace; null to fail */
     <R> CompletionStage<R> whenOpen(Supplier<CompletionStage<R>> request, @Nullable R ifEmpty) {
+        int forgotten = forgottenClusters.get();
         var answer = open ? request.get() : inTurn(request);
         return opening.retryingAfter(answer).exceptionallyCompose(thrown -> {
-            if (!isMissing(thrown) || !(reopens || noRoom != null)) {
+            if (!isMissing(thrown) || !(reopens || noRoom != null || forgotten != forgottenClusters.get())) {
                 throw explained(thrown);
             }
             open = false;

@@ -31,6 +31,10 @@ final class RecentEntries {
         }
     }
 
+    synchronized void clear() {
+        entries.clear();
+    }
+
     synchronized @Nullable Recent get(Key key) {
         return entries.get(key);
     }

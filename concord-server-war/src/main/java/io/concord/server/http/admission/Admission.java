@@ -4,6 +4,7 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.http.audit.RequestAuditRecord;
 import io.concord.server.http.callers.Callers;
 import io.concord.server.service.Caller;
+import io.concord.server.service.Cluster;
 import io.concord.server.service.rate.Account;
 import io.concord.server.service.rate.RateLimits;
 import jakarta.enterprise.context.Dependent;
@@ -23,12 +24,14 @@ public class Admission {
     private final NodeConfig config;
     private final Callers callers;
     private final RateLimits limits;
+    private final ClusterHeader clusterHeader;
 
     @Inject
-    public Admission(NodeConfig config, Callers callers, RateLimits limits) {
+    public Admission(NodeConfig config, Callers callers, RateLimits limits, Cluster cluster) {
         this.config = config;
         this.callers = callers;
         this.limits = limits;
+        this.clusterHeader = new ClusterHeader(cluster);
     }
 
     /**
@@ -42,7 +45,7 @@ public class Admission {
     /**
      * Checks a request and charges it to the rate limit, with its body if the length is known.
      *
-     * @param response is not changed
+     * @param response gets the cluster's id if the request asks for it
      * @param auditRecord receives the caller, and later what the request asks for
      * @throws io.concord.server.service.RequestFailure if the request is refused
      */
@@ -51,6 +54,7 @@ public class Admission {
         var caller = callers.of(request, response, auditRecord);
         var identity = RateLimitedIdentity.of(config, caller, request.getRemoteAddr());
         var account = RateLimitedIdentity.admit(limits, identity, request.getContentLengthLong());
+        clusterHeader.check(request, response);
         return new Admitted(ReasonHeader.of(request).map(caller::withReason).orElse(caller), identity, account);
     }
 

@@ -8,6 +8,7 @@ import io.concord.server.config.TestSettings;
 import io.concord.server.http.admission.Admission;
 import io.concord.server.http.callers.Callers;
 import io.concord.server.http.callers.IdentityProvider;
+import io.concord.server.ops.FakeCluster;
 import io.concord.server.service.BatchLimits;
 import io.concord.server.service.BatchService;
 import io.concord.server.service.MemoryGuard;
@@ -88,7 +89,7 @@ public record EndpointNode(NodeConfig config, MemoryLog log, StoreService store,
     }
 
     private Admission admission(RateSettings rates) {
-        return new Admission(config, callers(), new RateLimits(rates, limit -> {}, () -> 0));
+        return new Admission(config, callers(), new RateLimits(rates, limit -> {}, () -> 0), new FakeCluster());
     }
 
     private Callers callers() {

@@ -60,5 +60,11 @@ public final class Headers {
     /** The id of the last event that a watcher received (WHATWG HTML §9.2). The watch continues after that revision. */
     public static final String LAST_EVENT_ID = "Last-Event-ID";
 
+    /**
+     * In a request, the id of the only cluster that may carry it out, or {@code *} for any. In the answer to such a request, the id
+     * of the node's cluster.
+     */
+    public static final String CLUSTER = "Concord-Cluster";
+
     private Headers() {}
 }

@@ -45,7 +45,13 @@ public final class Coordinator {
     }
 
     public static Coordinator of(Calls calls) {
-        return new Coordinator(new ConnectedHost(calls), calls.timeout(), EnumSet.allOf(Safeguard.class));
+        var coordinator = new Coordinator(new ConnectedHost(calls), calls.timeout(), EnumSet.allOf(Safeguard.class));
+        calls.connection().onNewCluster(coordinator::forgetCluster);
+        return coordinator;
+    }
+
+    private void forgetCluster() {
+        copy(leases).forEach(KeptLease::forgetCluster);
     }
 
     LockHost host() {

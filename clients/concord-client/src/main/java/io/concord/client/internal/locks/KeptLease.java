@@ -26,6 +26,7 @@ public final class KeptLease implements Lease {
     private final AtomicBoolean isOver = new AtomicBoolean();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isLost;
+    private volatile boolean isOfOldCluster;
     private volatile String lastFailure = "the process was paused, or the cluster has not answered";
 
     private KeptLease(Coordinator coordinator, long id, Duration ttl, long sentNanos) {
@@ -101,7 +102,9 @@ public final class KeptLease implements Lease {
                         isOver.set(true);
                         validity.end();
                         coordinator.leaseEnded(this, "its lease was closed");
-                        return host.revokeLease(id);
+                        return isOfOldCluster
+                                ? CompletableFuture.<Void>completedFuture(null)
+                                : host.revokeLease(id).thenRun(() -> {});
                     })
                     .whenComplete((answer, failure) -> revoked.complete(null));
         }
@@ -112,6 +115,12 @@ public final class KeptLease implements Lease {
     CompletableFuture<?> check(boolean mayAsk) {
         var renewal = isAlive() && mayAsk ? renewOnce() : CompletableFuture.completedFuture(false);
         return renewal.thenCompose(renewed -> isLost ? lost.handled() : CompletableFuture.completedFuture(null));
+    }
+
+    /** Loses the lease and never revokes it, because a new cluster gives its id to another client. */
+    void forgetCluster() {
+        isOfOldCluster = true;
+        lose("the cluster was created again");
     }
 
     void lose(String reason) {
