@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import javax.cache.CacheException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -65,14 +64,18 @@ class UnsupportedKeysTest {
                 .isThrownBy(() -> cache.putIfAbsent(new Object(), "tea"));
     }
 
-    /** Another JVM may allow the class. Its entry would stay if the eviction were skipped. */
     @Test
-    void a_key_that_only_lacks_a_setting_fails() {
+    void the_log_names_the_setting_that_a_key_lacks() {
         var cache = cache(CacheSettings.DEFAULTS);
 
-        assertThatExceptionOfType(CacheException.class)
-                .isThrownBy(() -> cache.evict(Fallback.MISS))
-                .withMessageContaining("concord.client.serial-filter=io.concord.spring.Fallback");
+        try (var log = new LogLines(Skipped.class)) {
+            cache.evict(Fallback.MISS);
+
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("concord.client.serial-filter=io.concord.spring.Fallback");
+        }
     }
 
     @Test

@@ -58,6 +58,11 @@ public final class KeyCodec<K> {
         return LongKeys.name(text);
     }
 
+    /** Returns a stricter encoder for the keys of cached methods. */
+    public MethodKeys<K> ofMethods() {
+        return new MethodKeys<>(this, new KeyWriter(serial.allowingAll(), shapes, unused -> {}));
+    }
+
     private String text(K key) {
         try {
             return writer.text(key);

@@ -157,6 +157,19 @@ public final class ClusteredResults implements CachedResults {
         }
     }
 
+    /** If the key is not cached here, removes the entries that other clients may have for it, and then fails. */
+    private <T> CompletionStage<T> change(Object key, Function<Slot, CompletionStage<T>> change) {
+        try {
+            return change.apply(entries.slot(key, steps, policy.resultType()));
+        } catch (UnsupportedKeyException e) {
+            var evictions = entries.namesToEvict(key).stream()
+                    .map(name ->
+                            state.evict(entries.slot(key, name, steps, null)).toCompletableFuture());
+            return CompletableFuture.allOf(evictions.toArray(CompletableFuture<?>[]::new))
+                    .thenCompose(evicted -> CompletableFuture.failedFuture(e));
+        }
+    }
+
     @Override
     public long stamp() {
         return entries.stamp();
@@ -172,19 +185,24 @@ public final class ClusteredResults implements CachedResults {
 
     @Override
     public CompletionStage<?> fillOrEvict(Object key, Object value, long stamp) {
-        return write(key, slot -> state.fillOrEvict(slot, value, stamp));
+        return change(key, slot -> state.fillOrEvict(slot, value, stamp));
     }
 
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags) {
-        return write(key, slot -> state.put(slot, value, tags));
+        return change(key, slot -> state.put(slot, value, tags));
     }
 
     @Override
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
         var tags = policy.tags(key, value);
-        return write(key, slot -> state.create(slot, () -> create(slot, value, tags, false)))
-                .thenApply(Filled::existing);
+        try {
+            // The caller relies on an entry, so the rules of JCache for keys apply.
+            var slot = entries.slot(key, entries.name(key), steps, policy.resultType());
+            return state.create(slot, () -> create(slot, value, tags, false)).thenApply(Filled::existing);
+        } catch (UnsupportedKeyException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     private CompletionStage<Filled> create(Slot slot, Object value, Set<String> tags, boolean undecodable) {
@@ -209,7 +227,7 @@ public final class ClusteredResults implements CachedResults {
 
     @Override
     public CompletionStage<Boolean> evict(Object key) {
-        return write(key, state::evict);
+        return change(key, state::evict);
     }
 
     @Override

@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
 public record Removals<K, V>(Call<K, V> call) {
 
     public CompletionStage<Boolean> remove(K key) {
+        return removeNamed(key, call.name(key));
+    }
+
+    CompletionStage<Boolean> removeNamed(K key, Key name) {
         long since = System.nanoTime();
-        var name = call.name(key);
         var deleted = call.inTurn(List.of(name), turn -> {
             call.wiring().writer().delete(key);
             return new Removals<>(turn).delete(name);

@@ -9,6 +9,7 @@ import io.concord.core.model.Value;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.codec.MethodKeys;
 import io.concord.jcache.near.LocalCopies;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore;
@@ -31,6 +32,7 @@ final class ResultEntries implements ResultStore {
     private final CacheWiring<Object, Object> reading;
     private final Call<Object, Object> filling;
     private final String prefix;
+    private final MethodKeys<Object> keys;
 
     /** Types that even a new result did not fit, after an unchecked cast. Checking them would make every call a miss. */
     private final Set<Type> unreliable = ConcurrentHashMap.newKeySet();
@@ -42,6 +44,7 @@ final class ResultEntries implements ResultStore {
         this.reading = readsThrough() ? wiring : wiring.withoutStatistics();
         this.filling = new Call<>(wiring.withUnreadableAsMiss(), background.where());
         this.prefix = prefix;
+        this.keys = wiring.store().keys().ofMethods();
     }
 
     /** With read-through, only the read itself can tell a hit from a miss. */
@@ -53,9 +56,26 @@ final class ResultEntries implements ResultStore {
         return prefix.isEmpty() ? key : List.of(prefix, key);
     }
 
+    /** A loader or writer must see every call, so its cache keeps the rules of JCache for keys. */
     Slot slot(Object key, Caller caller, @Nullable Type resultType) {
         requireOpen();
-        return new EntrySlot(key, new Call<>(reading.expecting(checked(resultType)), caller), resultType);
+        wiring.arguments().key(stored(key));
+        var name = readsThrough() || wiring.writer().isConfigured() ? name(key) : keys.encode(stored(key));
+        return slot(key, name, caller, resultType);
+    }
+
+    Slot slot(Object key, Key name, Caller caller, @Nullable Type resultType) {
+        requireOpen();
+        return new EntrySlot(key, name, new Call<>(reading.expecting(checked(resultType)), caller), resultType);
+    }
+
+    Key name(Object key) {
+        return background.name(stored(key));
+    }
+
+    /** Returns the names of the entries that other clients may have for a key without a slot. */
+    Set<Key> namesToEvict(Object key) {
+        return wiring.writer().isConfigured() ? Set.of() : keys.namesToEvict(stored(key));
     }
 
     /** Returns the type that values must fit, or null if they are not checked. */
@@ -136,10 +156,10 @@ final class ResultEntries implements ResultStore {
         private final Call<Object, Object> call;
         private final @Nullable Type resultType;
 
-        EntrySlot(Object key, Call<Object, Object> call, @Nullable Type resultType) {
+        EntrySlot(Object key, Key name, Call<Object, Object> call, @Nullable Type resultType) {
             this.resultType = resultType;
             this.key = key;
-            this.name = call.name(stored(key));
+            this.name = name;
             this.call = call;
         }
 
@@ -273,7 +293,7 @@ final class ResultEntries implements ResultStore {
 
         @Override
         public CompletionStage<Boolean> remove() {
-            return new Removals<>(background).remove(stored(key));
+            return new Removals<>(background).removeNamed(stored(key), name);
         }
     }
 }

@@ -1,0 +1,232 @@
+package io.concord.jcache.codec;
+
+import io.concord.jcache.api.UnsupportedKeyException;
+import java.io.Serializable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches for a key that equals a given one and has another text. An eviction with it would miss the entry. The search changes
+ * one part of a copy after the other, and asks the application's {@code equals}. Safe for use by several threads.
+ */
+final class KeyEquality {
+    private static final int DEPTH_MAX = 64;
+
+    private final KeyWriter writer;
+    private final KeyVariants variants = new KeyVariants();
+    private final Map<Class<?>, ObjectShape> copiers = new ConcurrentHashMap<>();
+
+    /**
+     * A place in an object whose {@code equals} the application has written.
+     *
+     * @param with returns a copy of the owner with another value in this place
+     */
+    private record Place(Object owner, Function<@Nullable Object, Object> with) {
+        Place inside(KeyParts parts, int index) {
+            return new Place(owner, value -> with.apply(parts.with(index, value)));
+        }
+    }
+
+    KeyEquality(KeyWriter writer) {
+        this.writer = writer;
+    }
+
+    /** @throws UnsupportedKeyException if the search finds such a key */
+    void requireOneText(Object key) throws ReflectiveOperationException {
+        search(key, null, 0);
+    }
+
+    private void search(@Nullable Object value, @Nullable Place outer, int depth) throws ReflectiveOperationException {
+        if (value == null || CheckedOutput.isLeaf(value)) {
+            return;
+        }
+        if (depth > DEPTH_MAX) {
+            throw refusal(value, "it is nested too deeply");
+        }
+        var container = KeyParts.ofContainer(value);
+        if (container != null) {
+            for (int i = 0; i < container.values().size(); i++) {
+                // The owner treats all elements alike, so two are enough: a key and a value of a map.
+                var place = outer != null && i < 2 ? outer.inside(container, i) : null;
+                var element = container.values().get(i);
+                if (place == null || isCompared(element, Object.class, place, "an element")) {
+                    search(element, place, depth + 1);
+                }
+            }
+        } else if (!isOfJdk(value.getClass())) {
+            searchFields(value, outer, depth);
+        }
+    }
+
+    private void searchFields(Object value, @Nullable Place outer, int depth) throws ReflectiveOperationException {
+        var type = value.getClass();
+        var hasEquals = ObjectShape.hasEquals(type);
+        if (!hasEquals && outer == null) {
+            return;
+        }
+        var isOwner = hasEquals && !hasGeneratedEquals(type);
+        // First, because it may fill fields that are computed on demand.
+        int hash = isOwner ? value.hashCode() : 0;
+        if (ofSuperclass(value) != null) {
+            throw refusal(value, "it equals an object of its superclass");
+        }
+        var parts = parts(value);
+        var place = outer != null && areEqual(outer.owner(), () -> outer.with().apply(parts.copy())) ? outer : null;
+        if (place == null && isOwner && areEqual(value, parts::copy)) {
+            place = new Place(value, Objects::requireNonNull);
+        } else if (place == null && !type.isRecord()) {
+            // A constant that is equal only to itself.
+            return;
+        }
+        for (int i = 0; i < parts.values().size(); i++) {
+            var part = parts.values().get(i);
+            var field = parts.fields().get(i);
+            var inner = place == null ? null : place.inside(parts, i);
+            if (inner == null || isCompared(value, field, part, inner)) {
+                if (isOwner && value instanceof Serializable && isStoredHash(field, part, hash) && holdsEnum(parts)) {
+                    throw refusal(value, "its field " + field.getName() + " has another value in each JVM");
+                }
+                search(part, inner, depth + 1);
+            }
+        }
+    }
+
+    private boolean isCompared(Object holder, Field field, @Nullable Object value, Place place) {
+        var name = "the field " + field.getName();
+        var isSerialized = holder instanceof Serializable && DeclaredTypes.isSerialized(field);
+        if (value == null
+                && (isSerialized || holder instanceof Record)
+                && variants.of(null, field.getType()).isEmpty()) {
+            throw refusal(holder, name + " is null and has an abstract class, so that equals cannot be checked");
+        }
+        var isCompared = isCompared(value, field.getType(), place, name);
+        // An object that is written by its fields would be serialized if the ignored ones had other values.
+        if (!isCompared && isSerialized && writer.text(holder).charAt(0) == KeyTags.OBJECT) {
+            throw refusal(holder, "its equals ignores " + name);
+        }
+        return isCompared;
+    }
+
+    /** Returns false if neither {@code equals} nor the text depends on the place. */
+    private boolean isCompared(@Nullable Object value, Class<?> type, Place place, String name) {
+        var isFirst = true;
+        for (var variant : variants.of(value, type)) {
+            if (areEqual(place.owner(), () -> place.with().apply(variant))) {
+                if (!haveOneText(place.owner(), place.with().apply(variant))) {
+                    throw refusal(place.owner(), "its equals ignores differences in " + name);
+                }
+                if (isFirst) {
+                    return false;
+                }
+            }
+            isFirst = false;
+        }
+        return true;
+    }
+
+    private boolean haveOneText(Object one, Object other) {
+        try {
+            return writer.text(one).equals(writer.text(other));
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+
+    /** Compares as a hash table does. An exception counts as a difference, because the other object may break an invariant. */
+    static boolean areEqual(Object one, Supplier<Object> maker) {
+        try {
+            var other = maker.get();
+            return one.equals(other) && other.equals(one) && one.hashCode() == other.hashCode();
+        } catch (RuntimeException | AssertionError e) {
+            return false;
+        }
+    }
+
+    private static boolean isStoredHash(Field field, @Nullable Object value, int hash) {
+        return Integer.valueOf(hash).equals(value)
+                && DeclaredTypes.isSerialized(field)
+                && field.getName().toLowerCase(Locale.ROOT).contains("hash");
+    }
+
+    private static boolean holdsEnum(@Nullable KeyParts parts) {
+        return parts != null
+                && parts.values().stream()
+                        .anyMatch(part ->
+                                part instanceof Enum || (part != null && holdsEnum(KeyParts.ofContainer(part))));
+    }
+
+    /** Returns the key with the entity for each proxy of Hibernate, and with objects of the superclass where these are equal. */
+    Object withoutSubclasses(Object key) throws ReflectiveOperationException {
+        var parts = key instanceof Record ? parts(key) : KeyParts.ofContainer(key);
+        if (parts != null) {
+            var values = new ArrayList<@Nullable Object>();
+            for (var value : parts.values()) {
+                values.add(value == null ? null : withoutSubclasses(value));
+            }
+            return parts.maker().apply(values);
+        }
+        for (var type : key.getClass().getInterfaces()) {
+            if (type.getName().equals("org.hibernate.proxy.HibernateProxy")) {
+                return withoutSubclasses(Class.forName("org.hibernate.Hibernate", true, type.getClassLoader())
+                        .getMethod("unproxy", Object.class)
+                        .invoke(null, key));
+            }
+        }
+        var general = key instanceof Enum ? null : ofSuperclass(key);
+        return general == null ? key : withoutSubclasses(general);
+    }
+
+    private @Nullable Object ofSuperclass(Object value) throws ReflectiveOperationException {
+        for (var type = value.getClass().getSuperclass(); type != null && !isOfJdk(type); type = type.getSuperclass()) {
+            if (!Modifier.isAbstract(type.getModifiers())) {
+                var copy = KeyParts.ofFields(value, copier(type)).copy();
+                if (areEqual(value, () -> copy)) {
+                    return copy;
+                }
+            }
+        }
+        return null;
+    }
+
+    private KeyParts parts(Object value) throws ReflectiveOperationException {
+        return value instanceof Record
+                ? KeyParts.ofRecord(value, writer.shapes().ofRecord(value.getClass()))
+                : KeyParts.ofFields(value, copier(value.getClass()));
+    }
+
+    private ObjectShape copier(Class<?> type) throws ReflectiveOperationException {
+        var shape = copiers.get(type);
+        if (shape == null) {
+            shape = new ObjectShape(ObjectShape.blank(type), ObjectShape.instanceFields(type));
+            shape.fields().forEach(field -> field.setAccessible(true));
+            copiers.put(type, shape);
+        }
+        return shape;
+    }
+
+    /** The compiler makes both methods final. */
+    private static boolean hasGeneratedEquals(Class<?> type) throws NoSuchMethodException {
+        return type.isRecord()
+                && Modifier.isFinal(type.getMethod("equals", Object.class).getModifiers())
+                && Modifier.isFinal(type.getMethod("hashCode").getModifiers());
+    }
+
+    /** Includes internal classes, such as those of paths and charsets. */
+    private static boolean isOfJdk(Class<?> type) {
+        return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
+    }
+
+    private static UnsupportedKeyException refusal(Object value, String reason) {
+        return new UnsupportedKeyException(
+                "a key is or holds a " + value.getClass().getName() + ", and " + reason
+                        + "; an eviction with an equal key could miss the entry, so use its id or name as the key");
+    }
+}

@@ -1,0 +1,66 @@
+package io.concord.jcache.codec;
+
+import io.concord.core.model.Key;
+import io.concord.jcache.api.UnsupportedKeyException;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import javax.cache.CacheException;
+
+/** Names the entries of cached methods. A method can run uncached, so it uses only keys that every equal key evicts. */
+public final class MethodKeys<K> {
+    private final KeyCodec<K> codec;
+
+    /** Writes classes that this JVM may not read. */
+    private final KeyWriter unrestricted;
+
+    private final KeyEquality equality;
+
+    MethodKeys(KeyCodec<K> codec, KeyWriter unrestricted) {
+        this.codec = codec;
+        this.unrestricted = unrestricted;
+        this.equality = new KeyEquality(unrestricted);
+    }
+
+    /**
+     * Returns the same name as {@link KeyCodec#encode}.
+     *
+     * @throws UnsupportedKeyException if that fails for any reason, or if an equal key can have another name
+     */
+    public Key encode(K key) {
+        try {
+            var name = codec.encode(key);
+            equality.requireOneText(key);
+            return name;
+        } catch (UnsupportedKeyException e) {
+            throw e;
+        } catch (CacheException e) {
+            throw new UnsupportedKeyException(String.valueOf(e.getMessage()), e);
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError | StackOverflowError e) {
+            throw new UnsupportedKeyException(
+                    "a key of the class " + key.getClass().getName() + " cannot be copied and compared: " + e
+                            + "; use a record or a String",
+                    e);
+        }
+    }
+
+    /**
+     * Returns the names under which a key that {@link #encode} refuses may have entries. They come from earlier releases, from
+     * JVMs that allow more classes, and from equal keys of a superclass.
+     */
+    public Set<Key> namesToEvict(K key) {
+        var names = new LinkedHashSet<Key>();
+        add(names, () -> codec.encode(key));
+        add(names, () -> LongKeys.name(unrestricted.text(key)));
+        add(names, () -> LongKeys.name(unrestricted.text(equality.withoutSubclasses(key))));
+        return names;
+    }
+
+    private static void add(Set<Key> names, Callable<Key> name) {
+        try {
+            names.add(name.call());
+        } catch (Exception | LinkageError | StackOverflowError e) {
+            // No client can have stored an entry in this way. The caller reports why the key is refused.
+        }
+    }
+}
