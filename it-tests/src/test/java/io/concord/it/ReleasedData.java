@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.stream.StreamSupport;
 import java.util.zip.ZipEntry;
@@ -83,7 +84,12 @@ record ReleasedData(String release) {
     }
 
     static CacheManager caches(LocalCluster cluster) {
+        return caches(cluster, Map.of());
+    }
+
+    static CacheManager caches(LocalCluster cluster, Map<String, String> settings) {
         var properties = new Properties();
+        properties.putAll(settings);
         properties.setProperty(
                 "concord.client.token", cluster.tokens().mint("alice", TokenGroup.WRITER, Duration.ofDays(1)));
         properties.setProperty("concord.client.timeout-millis", "30000");

@@ -50,9 +50,11 @@ class ReleasedDataWriter {
     private final Client http = SharedCluster.client(cluster, NODE, TokenGroup.ADMIN);
     private final Concord alice = ReleasedData.client(cluster, "alice").connect();
     private final Concord bob = ReleasedData.client(cluster, "bob").connect();
+    private final ReleasedCaches caches = new ReleasedCaches(cluster);
 
     @AfterEach
     void close() {
+        caches.close();
         alice.close();
         bob.close();
         cluster.close();
@@ -87,6 +89,8 @@ class ReleasedDataWriter {
         writeSessions(part);
         writeHistory(part);
         writeCaches(part);
+        caches.write(part);
+        writeNamedImport(part);
         alice.services().register(new Instance("shop-" + part, "a", "a.example", 8443, Map.of("zone", "Zürich")));
         alice.services().register(new Instance("shop-" + part, "b.example", 8080));
     }
@@ -178,9 +182,19 @@ class ReleasedDataWriter {
         run("move", "--prefix", "config/copied-" + part + "/", "--to", "config/moved-" + part + "/");
     }
 
+    private void writeNamedImport(String part) {
+        var claims = cluster.tokens().claims("u-17", TokenGroup.WRITER, DAY).with("upn", "Jürgen");
+        try (var named = ReleasedData.client(cluster, "u-17")
+                .token(cluster.tokens().sign(claims))
+                .connect()) {
+            var edit = named.entries().prepareImport(Map.of("config/named/" + part, "1"));
+            edit.unchangedSince(edit.dryRun()).commit();
+        }
+    }
+
     private void writeCaches(String part) throws IOException {
         createNamespace("stock-" + part, "{\"maxEntries\": 2}");
-        createNamespace("pages-" + part, "{\"maxBytes\": 10000}");
+        createNamespace("pages-" + part, "{\"maxBytes\": 10000, \"evictable\": false}");
         try (var manager = ReleasedData.caches(cluster)) {
             manager.createCache("stock-" + part, new MutableConfiguration<String, Integer>())
                     .putAll(Map.of("Emma", 1, "Ivanhoe", 2));

@@ -35,13 +35,14 @@ class ReleasedLevel2DataIT extends ReleasedDataIT {
 
     @BeforeAll
     void finish_the_upgrade() {
-        assertThatAnImportCannotBeBoundYet();
+        assertLevelOfTheRelease();
         var finished = Shell.of(cluster, TokenGroup.ADMIN, cluster.endpoints()).concord("upgrade", "finish");
         assertThat(finished.exitCode()).as(finished.err()).isZero();
         historyAtStart.addAll(ReleasedData.listHistory(concord));
     }
 
-    private void assertThatAnImportCannotBeBoundYet() {
+    /** Runs before the upgrade is finished. */
+    void assertLevelOfTheRelease() {
         var edit = concord.entries().prepareImport(Map.of("bound", "1"));
         var preview = edit.dryRun();
 

@@ -8,6 +8,7 @@ import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.FreePorts;
 import io.concord.client.Concord;
+import io.concord.core.format.FormatVersions;
 import io.concord.it.spring.CachedMethodLoad;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -40,6 +41,7 @@ class UpgradeIT {
     private static final String LOAD = "config/load";
     private static final String PAGES = Client.namespace(CachedMethodLoad.CACHES.get(0));
     private static final int PAGES_MAX = 20;
+    private static final int LEVEL = FormatVersions.CURRENT.newestLevel();
 
     private final ServerRelease old = ServerRelease.built("4c0f927e");
     private final ReleasedServers servers = ReleasedServers.of("upgrade-servers", ALL);
@@ -140,6 +142,35 @@ class UpgradeIT {
         }
     }
 
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void caches_work_while_members_leave_the_release_of_level_3_and_go_back_to_it() throws Exception {
+        var last = ServerRelease.built("fcd284b2");
+        start(last);
+        Map<String, String> acknowledged;
+        try (var methods = new CachedMethodLoad(Host.of(cluster), 2, 100, Duration.ofMillis(50));
+                var writes = AckedWrites.start(cluster, LOAD, List.of("n1"))) {
+            methods.awaitMore();
+            restart("n1", ServerRelease.current(), true);
+            restart("n2", ServerRelease.current(), true);
+            if (Clusters.leader(cluster, ALL, TIMEOUT).equals("n3")) {
+                done("leader", "move");
+            }
+            assertThat(admin("n1").post("/v1/cluster/snapshot").statusCode()).isEqualTo(200);
+            methods.awaitMore();
+            restart("n1", last, true);
+            methods.awaitMore();
+            restart("n1", ServerRelease.current(), true);
+            restart("n3", ServerRelease.current(), true);
+            finishUpgrade();
+            methods.awaitMore();
+            methods.finish();
+            acknowledged = writes.finish();
+        }
+
+        assertAllMembersHave(acknowledged);
+    }
+
     /**
      * Upgrades some members and returns them. The leader is upgraded first and hands over by itself. Later leaders are moved by a
      * command.
@@ -219,11 +250,12 @@ class UpgradeIT {
                 .hasSize(ALL.size())
                 .allMatch(line -> older.contains(line.substring(0, 2))
                         ? line.matches(".* 2 +yes *")
-                        : line.matches(".* 3 +no *"));
+                        : line.matches(".* " + LEVEL + " +no *"));
 
         var finish = concord("upgrade", "finish");
         assertThat(finish.exitCode()).as(finish.out()).isEqualTo(4);
-        assertThat(finish.err()).contains("not every member reads formats of level 3; upgrade first: " + quoted(older));
+        assertThat(finish.err())
+                .contains("not every member reads formats of level " + LEVEL + "; upgrade first: " + quoted(older));
 
         var newer = ALL.stream().filter(id -> !older.contains(id)).toList();
         var early = configurePages(newer.get(0), "{\"evictable\":true}");
@@ -249,12 +281,13 @@ class UpgradeIT {
 
     private void finishUpgrade() {
         assertThat(done("upgrade", "check", "--wait", "4m"))
-                .contains("every member can read formats of level 3. Run 'concord upgrade finish' to use them");
+                .contains("every member can read formats of level " + LEVEL
+                        + ". Run 'concord upgrade finish' to use them");
 
-        assertThat(done("upgrade", "finish")).isEqualTo("the cluster uses formats up to level 3\n");
+        assertThat(done("upgrade", "finish")).isEqualTo("the cluster uses formats up to level " + LEVEL + "\n");
 
         assertThat(done("upgrade", "check", "--wait", "4m"))
-                .contains("format level of the cluster: 3", "All members run the same release");
+                .contains("format level of the cluster: " + LEVEL, "All members run the same release");
     }
 
     /** The first change after the upgrade can be undone, although its leader is killed. That member then replays its log. */
@@ -337,14 +370,15 @@ class UpgradeIT {
         cluster.start(id);
         awaitInLog(
                 id,
-                "the cluster of node " + id + " is at level 3 of its formats, and this release reads up to level 2",
+                "the cluster of node " + id + " is at level " + LEVEL
+                        + " of its formats, and this release reads up to level 2",
                 "Start the release that ran here before, or a newer one");
 
         cluster.stop(id);
         Clusters.delete(cluster.files(id).data());
         cluster.start(id);
-        var why = "member '" + id + "' reads formats up to level 2, but the cluster is at level 3. Upgrade '" + id
-                + "' to the release of the other members";
+        var why = "member '" + id + "' reads formats up to level 2, but the cluster is at level " + LEVEL
+                + ". Upgrade '" + id + "' to the release of the other members";
         awaitInLog(id, " refused a message of this member: ", why);
         awaitInLog(Clusters.leader(cluster, ALL.subList(0, 2), TIMEOUT), why);
         for (var node : ALL) {

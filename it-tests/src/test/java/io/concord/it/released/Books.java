@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ final class Books {
     record Book(String title, Shelf shelf, List<String> authors) implements Serializable {
         private static final long serialVersionUID = 1;
     }
+
+    record Offer(Isbn isbn, Optional<Integer> price) {}
 
     private static final Book EMMA = new Book("Emma", Shelf.OLD, List.of("Austen"));
 
@@ -57,6 +60,9 @@ final class Books {
         entries.put(new SimpleKey("two", 2), "both");
         entries.put(SimpleKey.EMPTY, "none");
         entries.put("null", null);
+        entries.put("fields", new Offer(new Isbn("en", 7L), Optional.of(12)));
+        entries.put(new SimpleKey(List.of("en", "de"), new Isbn("en", 7L)), "arguments");
+        entries.put("long".repeat(300), "digest");
         return entries;
     }
 }

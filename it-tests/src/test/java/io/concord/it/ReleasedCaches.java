@@ -1,0 +1,91 @@
+package io.concord.it;
+
+import static java.util.Objects.requireNonNull;
+import static org.awaitility.Awaitility.await;
+
+import io.concord.cli.dev.cluster.LocalCluster;
+import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.spring.CacheSettings;
+import io.concord.spring.ConcordCacheManager;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.cache.CacheManager;
+import javax.cache.configuration.MutableConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.SimpleKey;
+
+/** The caches of format level 3 in {@link ReleasedData}. The stored bytes have the names and fields of the records here. */
+final class ReleasedCaches implements AutoCloseable {
+    record Offer(String title, Optional<Integer> price) {}
+
+    record Receipt(long number) implements Serializable {}
+
+    static final Map<Object, Object> RESULTS = Map.of(
+            "by fields",
+            new Offer("Emma", Optional.of(12)),
+            "serializable",
+            new Receipt(7),
+            "compressed",
+            "Emma ".repeat(1000),
+            "long key ".repeat(500),
+            "found",
+            new SimpleKey(List.of("en", "de"), 2),
+            "by arguments");
+
+    private final LocalCluster cluster;
+    private final CacheManager manager;
+
+    ReleasedCaches(LocalCluster cluster) {
+        this.cluster = cluster;
+        manager = ReleasedData.caches(
+                cluster,
+                Map.of(
+                        "concord.client.serial-filter", "io.concord.it.*",
+                        "concord.client.compress-from-bytes", "2000",
+                        "concord.client.caches.lent-snapshot.near-cache", "coherent",
+                        "concord.client.caches.lent-log.near-cache", "coherent"));
+    }
+
+    /** Writes loaded results, evictions, and a loan that lasts until {@link #close}. */
+    void write(String part) {
+        var results = spring("results-" + part, CacheSettings.DEFAULTS.withTags("results-" + part));
+        RESULTS.forEach((key, value) -> results.get(key, () -> value));
+        results.get("evicted", () -> "old");
+        results.evictIfPresent("evicted");
+
+        var recent = spring("recent-" + part, CacheSettings.DEFAULTS.withMaxEntries(2));
+        List.of(1, 2, 3).forEach(key -> recent.put(key, "page"));
+        await().until(() -> namespace("recent-" + part).getInt("evictions", 0) == 1);
+
+        var lent = lent(part);
+        lent.put("Emma", 1);
+        await().until(() ->
+                lent.get("Emma") == 1 && lent.unwrap(NearCacheStatistics.class).localHits() > 0);
+    }
+
+    Cache spring(String name, CacheSettings settings) {
+        return requireNonNull(ConcordCacheManager.builder(manager)
+                .withCache(name, settings)
+                .build()
+                .getCache(name));
+    }
+
+    javax.cache.Cache<String, Integer> lent(String part) {
+        return manager.createCache("lent-" + part, new MutableConfiguration<String, Integer>());
+    }
+
+    JsonObject namespace(String name) throws IOException {
+        return Client.json(SharedCluster.client(cluster, ReleasedData.NODE, TokenGroup.ADMIN)
+                .send("GET", Client.namespace(name), null));
+    }
+
+    @Override
+    public void close() {
+        manager.close();
+    }
+}
