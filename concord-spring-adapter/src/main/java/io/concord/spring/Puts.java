@@ -50,7 +50,9 @@ record Puts(ConcordSpringCache cache, CachedResults results, Reach reach, Direct
 
     private Write ofMethod(MethodCall call, MethodCall.@Nullable Miss miss) {
         if (miss == null) {
-            return (key, value) -> reach.tolerating(results.put(key, value, Set.of()), RuntimeException.class);
+            // Only the result of a current call must come back equal.
+            return (key, value) -> reach.tolerating(
+                    MethodCall.during(call, () -> results.put(key, value, Set.of())), RuntimeException.class);
         }
         if (CachedMethod.hasCachePut(call)) {
             return (key, value) ->

@@ -17,6 +17,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** A hit equals the result of the method, or the result is not cached. */
 @ConcordTest
@@ -70,6 +71,17 @@ class ChangedResultsTest {
 
             assertThat(log.lines().get(0)).contains("a result is not cached", "Html.text");
         }
+    }
+
+    @Test
+    void a_put_after_the_commit_removes_the_old_value() {
+        var pages = start(
+                ConcordCacheManager.builder(client.manager()).transactionAware().build());
+        pages.save("old");
+
+        new TransactionTemplate(new NoResources()).execute(status -> pages.save(CHANGING));
+
+        assertThat(cache().get(1)).isNull();
     }
 
     @Test

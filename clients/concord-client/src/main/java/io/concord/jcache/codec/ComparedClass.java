@@ -2,6 +2,7 @@ package io.concord.jcache.codec;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts about a class that a {@link Comparison} needs.
  *
- * @param fields the fields that reflection may read, without transient ones and those of the JDK
+ * @param fields the fields that reflection may read, without transient ones and those of the JDK; for a record, in the order of
+ *     its constructor
  * @param constants the constants of a class without {@code equals}; no copy equals them
  * @param methods the names of the methods that the class and its superclasses declare, except {@code Object}
  * @param content returns the data of a wrapper, such as the entity of a proxy; null for other classes
@@ -32,9 +34,15 @@ record ComparedClass(
         var own = classes.stream().filter(each -> !comesWithJdk(each)).toList();
         var methods = (own.isEmpty() ? classes : own)
                 .stream().flatMap(ComparedClass::methodNames).collect(Collectors.toUnmodifiableSet());
+        var components = type.isRecord()
+                ? Arrays.stream(type.getRecordComponents())
+                        .map(RecordComponent::getName)
+                        .toList()
+                : List.<String>of();
         var fields = ObjectShape.instanceFields(type).stream()
                 .filter(field -> own.contains(field.getDeclaringClass()))
                 .filter(field -> DeclaredTypes.isSerialized(field) && field.trySetAccessible())
+                .sorted(Comparator.comparingInt(field -> components.indexOf(field.getName())))
                 .toList();
         var constants = hasEquals(classes) || Comparator.class.isAssignableFrom(type)
                 ? List.<Field>of()

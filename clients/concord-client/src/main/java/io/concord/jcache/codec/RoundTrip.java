@@ -2,6 +2,9 @@ package io.concord.jcache.codec;
 
 import io.concord.jcache.api.RefusedException;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.cache.CacheException;
@@ -12,6 +15,57 @@ import org.jspecify.annotations.Nullable;
  * number may survive where a long one does not. Safe for use by several threads.
  */
 record RoundTrip(Shapes shapes, ValueParts parts) {
+    private static final int PLAIN_DEPTH_MAX = 4;
+
+    /**
+     * Returns whether Java serialization certainly keeps this value. This saves reading back the most usual results: records and
+     * lists of texts, numbers and dates. Only the constructor of a record could change them.
+     */
+    boolean isPlain(Object value) {
+        try {
+            return value.getClass() == ArrayList.class ? allPlain((List<?>) value, 1) : isPlain(value, 0);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    private boolean isPlain(@Nullable Object value, int depth) throws ReflectiveOperationException {
+        if (value == null || ValueParts.isSimple(value)) {
+            return true;
+        }
+        if (value instanceof Record) {
+            var type = parts.classOf(value);
+            return !type.isRebuilt()
+                    && !type.methods().contains("readResolve")
+                    && keepsItsComponents(value, type, depth);
+        }
+        // Only immutable lists, because a constructor gets them.
+        return value.getClass().getName().startsWith("java.util.ImmutableCollections$List")
+                && allPlain((List<?>) value, depth + 1);
+    }
+
+    private boolean allPlain(List<?> elements, int depth) throws ReflectiveOperationException {
+        for (var element : elements) {
+            if (depth > PLAIN_DEPTH_MAX || !isPlain(element, depth)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean keepsItsComponents(Object record, ComparedClass type, int depth)
+            throws ReflectiveOperationException {
+        var shape = shapes.ofRecord(record.getClass());
+        var components = new Object[type.fields().size()];
+        for (int i = 0; i < components.length; i++) {
+            components[i] = type.fields().get(i).get(record);
+        }
+        return allPlain(Arrays.asList(components), depth + 1)
+                && new Comparison(parts)
+                        .difference(record, shape.constructor().newInstance(components))
+                        .isEmpty();
+    }
+
     /** @throws RefusedException if the copy cannot be read, or differs from the result */
     void requireEqual(Object result, Supplier<@Nullable Object> reader, Type type) {
         difference(result, reader, type).ifPresent(difference -> {

@@ -64,7 +64,7 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
             return tagged(KeyTags.ENUM, Enums.text(constant, serial).getBytes(StandardCharsets.UTF_8));
         }
         var form = serial.write(value);
-        if (resultType != null) {
+        if (resultType != null && !roundTrip.isPlain(value)) {
             roundTrip.requireEqual(value, () -> serial.copyOf(form), resultType);
         }
         return tagged(form.tag(), form.bytes());
