@@ -9,7 +9,12 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** Ends a {@link CacheTransaction} with its Spring transaction. Loaded only if spring-tx is present. */
+/**
+ * Ends a {@link CacheTransaction} with its Spring transaction. Loaded only if spring-tx is present.
+ *
+ * <p>Inside a JTA transaction that it has not begun, Spring reports a commit when its own method returns. It reports the real end
+ * later. The work then runs both times.
+ */
 final class Transactions implements TransactionSynchronization {
     static final boolean HAS_JTA =
             ClassUtils.isPresent("jakarta.transaction.Synchronization", Transactions.class.getClassLoader());
@@ -21,6 +26,11 @@ final class Transactions implements TransactionSynchronization {
     /** Without an actual transaction, each statement commits by itself. */
     private final boolean atomic = TransactionSynchronizationManager.isActualTransactionActive();
 
+    /** The work of the first reported commit, unless {@link JtaTransactions} repeats it. */
+    private final CacheTransaction repeated = new CacheTransaction();
+
+    private volatile boolean commitReported;
+    private boolean completing;
     private boolean partlyRolledBack;
     private volatile boolean ending;
     private volatile boolean ended;
@@ -34,6 +44,8 @@ final class Transactions implements TransactionSynchronization {
         }
         var current = CURRENT.get();
         if (current == null || current.ended) {
+            // Joins now, because JTA refuses that after an exception has marked it for rollback.
+            outer();
             current = new Transactions();
             CURRENT.set(current);
         }
@@ -63,7 +75,16 @@ final class Transactions implements TransactionSynchronization {
 
     @Override
     public void resume() {
-        CURRENT.set(this);
+        if (!completing || ending) {
+            CURRENT.set(this);
+        }
+    }
+
+    /** The thread's next method may belong to another JTA transaction. */
+    @Override
+    public void beforeCompletion() {
+        completing = true;
+        CURRENT.remove();
     }
 
     @Override
@@ -73,34 +94,49 @@ final class Transactions implements TransactionSynchronization {
 
     @Override
     public void afterCommit() {
-        end(STATUS_COMMITTED);
+        if (commitReported) {
+            end(repeated, STATUS_COMMITTED);
+            return;
+        }
+        commitReported = true;
+        var outer = partlyRolledBack ? null : outer();
+        work.copyTo(outer == null ? repeated : outer);
+        end(work, STATUS_COMMITTED);
     }
 
     /** Spring calls only this method if the first change of a cache came from another callback after the commit. */
     @Override
     public void afterCompletion(int status) {
         try {
-            end(status);
+            if (commitReported && status != STATUS_COMMITTED) {
+                end(repeated, STATUS_UNKNOWN);
+            }
+            end(work, status);
         } finally {
             ended = true;
-            CURRENT.remove();
+            if (equals(CURRENT.get())) {
+                CURRENT.remove();
+            }
         }
     }
 
-    private void end(int status) {
+    private void end(CacheTransaction due, int status) {
         var outcome = switch (status) {
             case STATUS_COMMITTED -> partlyRolledBack ? Outcome.UNKNOWN : Outcome.COMMITTED;
             case STATUS_ROLLED_BACK -> atomic ? Outcome.ROLLED_BACK : Outcome.UNKNOWN;
             default -> Outcome.UNKNOWN;
         };
+        var before = CURRENT.get();
+        CURRENT.set(this);
         ending = true;
         try {
             // An interrupt must not make a committed transaction look failed.
-            work.end(outcome, CompletableFuture::join).toCompletableFuture().join();
+            due.end(outcome, CompletableFuture::join).toCompletableFuture().join();
         } catch (CompletionException e) {
             throw Stages.unchecked(Stages.cause(e));
         } finally {
             ending = false;
+            CURRENT.set(before);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The work that caches do when a transaction of the application ends. Only one thread may use it at a time. */
+/** The work that caches do when a transaction of the application ends. A timeout may end it on another thread. */
 public final class CacheTransaction {
     /** Keeps a large transaction from filling the queue of the connection. */
     private static final int WINDOW = 256;
@@ -24,13 +24,24 @@ public final class CacheTransaction {
     private final Map<Object, Function<Outcome, CompletionStage<?>>> endings = new LinkedHashMap<>();
 
     /** Adds work for the end. It replaces earlier work with an equal subject. */
-    public void atEnd(Object subject, Function<Outcome, CompletionStage<?>> work) {
+    public synchronized void atEnd(Object subject, Function<Outcome, CompletionStage<?>> work) {
         endings.remove(subject);
         endings.put(subject, work);
     }
 
+    /** Lets another transaction repeat the present work at its own end. */
+    public synchronized void copyTo(CacheTransaction other) {
+        endings.forEach(other::atEnd);
+    }
+
+    private synchronized List<Function<Outcome, CompletionStage<?>>> take() {
+        var taken = List.copyOf(endings.values());
+        endings.clear();
+        return taken;
+    }
+
     /** Returns the number of subjects. */
-    public int size() {
+    public synchronized int size() {
         return endings.size();
     }
 
@@ -51,8 +62,7 @@ public final class CacheTransaction {
 
     /** Like {@link #end}, for one of several parts of a transaction. The caller collects the changes of all parts in one group. */
     public CompletionStage<?> start(Outcome outcome, Consumer<CompletableFuture<?>> waiter) {
-        var all = List.copyOf(endings.values());
-        endings.clear();
+        var all = take();
         CompletableFuture<?> ended = CompletableFuture.completedFuture(outcome);
         for (int i = 0; i < all.size(); i++) {
             var work = all.get(i);

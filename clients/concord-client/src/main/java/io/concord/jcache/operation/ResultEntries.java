@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of a cache as {@link ResultState} uses them. Reads leave the statistics to {@link #count}. */
@@ -285,10 +286,20 @@ final class ResultEntries implements ResultStore {
         private CompletionStage<Confirmation> put(Object value, Content content) {
             return new Writes<>(background)
                     .put(new Writes.Encoded<>(stored(key), name, content), value)
-                    .thenApply(done -> () -> background
-                            .access()
-                            .put(name, content, Precondition.revisionIn(done.revision()), Expiry.kept(), false)
-                            .thenApply(Written::changed));
+                    .thenApply(done -> confirmation(content, new AtomicLong(done.revision())));
+        }
+
+        /** Follows its own revisions, because an outer transaction confirms a put again. */
+        private Confirmation confirmation(Content content, AtomicLong revision) {
+            return () -> background
+                    .access()
+                    .put(name, content, Precondition.revisionIn(revision.get()), Expiry.kept(), false)
+                    .thenApply(again -> {
+                        if (again.changed()) {
+                            revision.set(again.revision());
+                        }
+                        return again.changed();
+                    });
         }
 
         @Override
