@@ -51,7 +51,7 @@ final class AsynchronousResult {
     /** Notes that the caller continues before the method has run. */
     void leaveThread(CachedResults cache, Object key) {
         leavesThread = true;
-        call.snapshots().ofArguments(cache, key);
+        call.snapshots().ofArguments(cache, key, CachedMethod.keyArguments(call));
     }
 
     /** Returns whether a subscription may run the method, and must get the caller's context for that. */

@@ -3,12 +3,16 @@ package io.concord.spring;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
@@ -17,6 +21,7 @@ import org.springframework.util.ConcurrentReferenceHashMap;
 /** Answers questions about the annotations of a called method. */
 final class CachedMethod {
     private static final Map<MethodClassKey, Boolean> OF_ASYNC = new ConcurrentReferenceHashMap<>();
+    private static final Map<MethodClassKey, List<Integer>> KEY_ARGUMENTS = new ConcurrentReferenceHashMap<>();
 
     private CachedMethod() {}
 
@@ -39,6 +44,27 @@ final class CachedMethod {
 
     static boolean isSync(MethodCall call) {
         return operations(call).stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
+    }
+
+    /** Returns the positions of the arguments that the key expression of a load mentions. */
+    static List<Integer> keyArguments(MethodCall call) {
+        var type = targetClass(call);
+        return KEY_ARGUMENTS.computeIfAbsent(new MethodClassKey(call.getMethod(), type), key -> {
+            var names = new DefaultParameterNameDiscoverer()
+                    .getParameterNames(AopUtils.getMostSpecificMethod(call.getMethod(), type));
+            return IntStream.range(0, call.getArguments().length)
+                    .filter(i -> keyMentions(call, i, names != null && i < names.length ? names[i] : null))
+                    .boxed()
+                    .toList();
+        });
+    }
+
+    private static boolean keyMentions(MethodCall call, int index, @Nullable String name) {
+        var mention =
+                Pattern.compile("#([ap]" + index + "|" + name + ")\\b|\\bargs\\b(?!\\[)|\\bargs\\[" + index + "]");
+        return operations(call).stream()
+                .filter(CacheableOperation.class::isInstance)
+                .anyMatch(load -> mention.matcher(load.getKey()).find());
     }
 
     private static Collection<CacheOperation> operations(MethodCall call) {

@@ -27,18 +27,23 @@ final class CallSnapshots {
         this.arguments = arguments;
     }
 
-    /** Remembers the arguments of a method that may run after its caller has continued. */
-    void ofArguments(CachedResults cache, Object key) {
+    /**
+     * Remembers the arguments of the key, for a method that may run after its caller has continued. Other arguments, such as a
+     * counter, may be shared on purpose.
+     *
+     * @param mentioned the positions of the arguments in the key's expression
+     */
+    void ofArguments(CachedResults cache, Object key, List<Integer> mentioned) {
+        var ofAll = key instanceof SimpleKey && key.equals(new SimpleKey(arguments));
         for (int i = 0; i < arguments.length; i++) {
             var given = arguments[i];
-            if (given == null) {
-                continue;
-            }
-            if (given instanceof Serializable || given instanceof Collection) {
+            if (given != null && (given == key || ofAll || mentioned.contains(i))) {
+                // Only the form of a value keeps the class and the order of a collection. Only that of a key fits plain
+                // classes.
                 shared.add(new Argument(i, given, cache.snapshotValue(given)));
-            }
-            if (given == key || key instanceof SimpleKey) {
-                shared.add(new Argument(i, given, cache.snapshotKey(given)));
+                if (!(given instanceof Serializable) || given instanceof Collection) {
+                    shared.add(new Argument(i, given, cache.snapshotKey(given)));
+                }
             }
         }
     }

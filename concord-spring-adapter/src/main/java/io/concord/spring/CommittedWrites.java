@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -23,12 +24,19 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
 
     @Override
     public void put(Object key, @Nullable Object value) {
-        afterCommit("a put", cache.preparePut(key, value), () -> cache.evict(key));
+        afterCommit("a put", cache.preparePut(key, value), eviction(key));
     }
 
     @Override
     public void evict(Object key) {
-        afterCommit("an eviction", () -> cache.evict(key), () -> cache.evict(key));
+        var eviction = eviction(key);
+        afterCommit("an eviction", eviction, eviction);
+    }
+
+    /** Returns the eviction of the key as it is now. */
+    private Runnable eviction(Object key) {
+        var snapshot = cache.results().snapshotKey(key);
+        return () -> cache.evict(Objects.requireNonNullElse(snapshot.get(), key));
     }
 
     @Override

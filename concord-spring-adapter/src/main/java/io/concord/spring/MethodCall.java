@@ -46,10 +46,6 @@ final class MethodCall implements MethodInvocation {
         this.context = context;
     }
 
-    MethodCall(MethodInvocation invocation, AbstractCacheInvoker aspect) {
-        this(invocation, aspect, new CallerContext(null));
-    }
-
     static @Nullable MethodCall current() {
         return CURRENT.get();
     }

@@ -10,6 +10,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,6 +87,11 @@ class CachedMethodsTest {
         @CachePut
         void put(String key, @CacheValue @Nullable Object value) {}
 
+        @CachePut
+        CompletionStage<?> putLater(@CacheKey Object key, @CacheValue Object value, CompletionStage<?> body) {
+            return body;
+        }
+
         @CacheRemove(evictFor = IOException.class)
         Object remove(@CacheKey String key, Callable<?> body) throws Exception {
             return body.call();
@@ -138,6 +144,28 @@ class CachedMethodsTest {
         Applications.STORE.advance(Duration.ofHours(2));
 
         assertThat(prices.get("tea", () -> new Price(3))).isEqualTo(new Price(3));
+    }
+
+    @Test
+    void a_method_cannot_change_its_key() throws Exception {
+        var names = new ArrayList<>(List.of("tea", "milk"));
+
+        prices.get(names, () -> names.remove(0));
+
+        assertThat(prices.get(List.of("tea", "milk"), () -> "a miss")).isEqualTo("tea");
+        assertThat(prices.get(names, () -> "a miss")).isEqualTo("a miss");
+    }
+
+    @Test
+    void a_caller_cannot_change_a_put_that_waits_for_its_stage() throws Exception {
+        var names = new ArrayList<>(List.of("tea"));
+        var body = new CompletableFuture<String>();
+
+        prices.putLater(names, names, body);
+        names.clear();
+        body.complete("done");
+
+        assertThat(prices.get(List.of("tea"), () -> "a miss")).isEqualTo(List.of("tea"));
     }
 
     @Test

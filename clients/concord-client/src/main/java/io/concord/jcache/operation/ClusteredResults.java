@@ -35,6 +35,7 @@ public final class ClusteredResults implements CachedResults {
     private final ResultPolicy policy;
     private final ResultEntries entries;
     private final ResultState state;
+    private final Snapshots snapshots;
     private final LocalReads<Object> local;
     private final NearCache near;
     private final Predicate<Key> settled;
@@ -52,6 +53,8 @@ public final class ClusteredResults implements CachedResults {
         this.policy = policy;
         this.entries = new ResultEntries(cache, background, policy.keyPrefix());
         this.state = new ResultState(entries, policy, resends);
+        var store = background.wiring().store();
+        this.snapshots = new Snapshots(store.keys(), store.values());
         this.local = local;
         this.near = background.wiring().store().near();
         this.settled = state::isSettled;
@@ -127,6 +130,10 @@ public final class ClusteredResults implements CachedResults {
 
     private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> loader) {
         var slot = readable(key, caller);
+        var kept = slot != null && slot.scope() instanceof Scope.One one ? snapshots.forLoad(key, one.name()) : key;
+        if (kept != key) {
+            slot = readable(kept, caller);
+        }
         return slot == null
                 ? CompletableFuture.completedFuture(loader).thenComposeAsync(Supplier::get, caller)
                 : state.get(slot, loader);
@@ -168,6 +175,16 @@ public final class ClusteredResults implements CachedResults {
             return CompletableFuture.allOf(evictions.toArray(CompletableFuture<?>[]::new))
                     .thenCompose(evicted -> CompletableFuture.failedFuture(e));
         }
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotKey(Object key) {
+        return snapshots.ofKey(key);
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotValue(Object value) {
+        return snapshots.ofValue(value);
     }
 
     @Override

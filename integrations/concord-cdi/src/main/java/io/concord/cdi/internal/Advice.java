@@ -4,10 +4,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.cache.annotation.CachePut;
 import javax.cache.annotation.CacheRemove;
+import javax.cache.annotation.CacheRemoveAll;
 import javax.cache.annotation.CacheResult;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,18 @@ record Advice(
             return load(call, body, result.skipGet());
         }
         if (call.operation().attributes.after()) {
-            return run(call.operation(), body, result -> change(call), thrown -> change(call));
+            var change = new AtomicReference<Runnable>(() -> change(call));
+            Body returning = () -> {
+                var result = body.run();
+                if (call.operation().returnsStage() && !(call.getCacheAnnotation() instanceof CacheRemoveAll)) {
+                    // The caller can change its arguments before the stage completes.
+                    var value = call.getCacheAnnotation() instanceof CachePut ? call.getValueParameter() : null;
+                    change.set(values.apply(call).later(keys.apply(call), value == null ? null : value.getValue()));
+                }
+                return result;
+            };
+            Runnable after = () -> Objects.requireNonNull(change.get()).run();
+            return run(call.operation(), returning, result -> after.run(), thrown -> after.run());
         }
         change(call);
         return body.run();
@@ -48,11 +61,11 @@ record Advice(
     private @Nullable Object load(Invocation call, Body body, boolean skipGet) throws Exception {
         var operation = call.operation();
         var key = keys.apply(call);
-        var result = values.apply(call).lookUp(key, operation.resultType());
+        var result = values.apply(call).lookUp(key, operation.resultType(), skipGet);
         if (!skipGet && result.value != null) {
             return operation.returnsStage() ? CompletableFuture.completedFuture(result.value) : result.value;
         }
-        var failure = exceptions == null ? null : exceptions.apply(call).lookUp(key, Exception.class);
+        var failure = exceptions == null ? null : exceptions.apply(call).lookUp(key, Exception.class, skipGet);
         if (!skipGet && failure != null && failure.value instanceof Exception cached) {
             if (operation.returnsStage()) {
                 return CompletableFuture.failedFuture(cached);

@@ -45,19 +45,20 @@ final class MethodCache implements ResultPolicy {
     /** The result of a read, which can store the value that is loaded afterwards. */
     final class Lookup {
         final @Nullable Object value;
-        private final Object key;
+        private final Supplier<@Nullable Object> keyAtCall;
         private final Type type;
         private final long stamp;
 
-        private Lookup(Object key, Type type) {
-            this.key = key;
+        private Lookup(Object key, Type type, boolean skipGet) {
             this.type = type;
             this.value = with(RESULT_TYPE, type, () -> results.get(key));
             this.stamp = results.stamp();
+            this.keyAtCall = value == null || skipGet ? results.snapshotKey(key) : () -> key;
         }
 
         void fill(@Nullable Object loaded) {
-            if (loaded != null) {
+            var key = keyAtCall.get();
+            if (key != null && loaded != null) {
                 write(
                         () -> with(RESULT_TYPE, type, () -> results.fill(key, loaded, stamp)),
                         () -> CompletableFuture.completedFuture(false));
@@ -65,12 +66,28 @@ final class MethodCache implements ResultPolicy {
         }
 
         void replace(@Nullable Object loaded) {
+            var key = keyAtCall.get();
+            if (key == null) {
+                return;
+            }
             change(key, loaded, present -> results.fillOrEvict(key, present, stamp));
         }
     }
 
-    Lookup lookUp(Object key, Type type) {
-        return new Lookup(key, type);
+    Lookup lookUp(Object key, Type type, boolean skipGet) {
+        return new Lookup(key, type, skipGet);
+    }
+
+    /** Returns a later put of the key and the value as they are now. Without a value, it is an eviction. */
+    Runnable later(Object key, @Nullable Object value) {
+        var keyNow = results.snapshotKey(key);
+        var valueNow = value == null ? null : results.snapshotValue(value);
+        return () -> {
+            var known = keyNow.get();
+            if (known != null) {
+                put(known, valueNow == null ? null : valueNow.get());
+            }
+        };
     }
 
     void put(Object key, @Nullable Object value) {
