@@ -98,6 +98,29 @@ class CoherentCacheTest {
         assertThat(sharing.get(2L)).isSameAs(sharing.get(2L));
     }
 
+    @ParameterizedTest
+    @CsvSource({"coherent, false", "bounded, true"})
+    void shared_values_count_with_their_uncompressed_size(String mode, boolean inList) {
+        var writer = cache("compress-from-bytes=100");
+        var page = "tea ".repeat(10_000);
+        var keys = List.of(1, 2, 3, 4, 5);
+        keys.forEach(key -> writer.put(key, inList ? List.of(page) : page));
+        writer.put("book", page.repeat(3));
+        var cache = cache("near-cache=" + mode, "near-cache-bytes-max=100000");
+
+        var first = new ArrayList<Object>();
+        for (var key : keys) {
+            awaitHit(cache, key);
+            cache.get(key);
+            first.add(cache.get(key));
+        }
+        awaitHit(cache, "book");
+
+        assertThat(keys.stream().filter(key -> cache.get(key) == first.get(key - 1)))
+                .hasSizeLessThanOrEqualTo(2);
+        assertThat(cache.get("book")).isNotSameAs(cache.get("book"));
+    }
+
     @Test
     void a_key_that_the_caller_changes_does_not_find_the_old_entry() {
         var cache = cache("near-cache=coherent");

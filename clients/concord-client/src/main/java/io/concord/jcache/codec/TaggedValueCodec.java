@@ -99,6 +99,14 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
         return type.cast(decoded);
     }
 
+    /** Returns the size without compression of a value that has been decoded before. */
+    static int uncompressedBytes(Value value) {
+        var bytes = value.asByteBuffer();
+        return value.contentType().equals(CONTENT_TYPE) && bytes.hasRemaining() && bytes.get() == COMPRESSED
+                ? Compression.expand(rest(bytes), Integer.MAX_VALUE).length
+                : value.size();
+    }
+
     private ByteBuffer expanded(ByteBuffer bytes) {
         if (!bytes.hasRemaining() || bytes.get(bytes.position()) != COMPRESSED) {
             return bytes;

@@ -3,6 +3,7 @@ package io.concord.jcache.near;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.operation.DataOutcome.Found;
+import io.concord.jcache.codec.ValueSizes;
 import java.lang.reflect.Type;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -30,12 +31,17 @@ public final class Copy {
     /** The hits of the present loan, up to {@link Caution#HITS_MIN}. */
     int hits;
 
+    /** The bytes by which the shared value exceeds its stored form. Guarded by the lock of the owner. */
+    long expansionBytes;
+
+    private final NearEntries owner;
     private volatile @Nullable Decoded decoded;
 
     /** A value that fits this type of a result, or {@link #MUTABLE}. */
     private record Decoded(@Nullable Type type, Object value) {}
 
-    Copy(Key key, Found found) {
+    Copy(Key key, Found found, NearEntries owner) {
+        this.owner = owner;
         this.key = key;
         this.fingerprint = key.fingerprint();
         this.found = found;
@@ -46,7 +52,7 @@ public final class Copy {
     }
 
     /**
-     * Returns the value: the same object each time if it may be shared, otherwise a new one.
+     * Returns the value: the same object each time if it may be shared and fits into the near cache, otherwise a new one.
      *
      * @param type the type that the decoder checks the value against; null for none
      * @return null if the decoder returns null
@@ -62,9 +68,16 @@ public final class Copy {
         }
         var value = decoder.apply(found.entry().orElseThrow(), type);
         if (!mutable && value != null) {
-            decoded = new Decoded(type, shareable.test(value) ? value : MUTABLE);
+            decoded = new Decoded(type, shareable.test(value) && reserve(value) ? value : MUTABLE);
         }
         return value;
+    }
+
+    private boolean reserve(Object value) {
+        var entry = found.entry().orElseThrow();
+        long expansion =
+                ValueSizes.uncompressedBytes(entry, value) - entry.value().size();
+        return expansion <= 0 || owner.expand(this, expansion);
     }
 
     void used() {
@@ -80,6 +93,7 @@ public final class Copy {
 
     long bytes() {
         return OVERHEAD_BYTES
+                + expansionBytes
                 + 2L * key.text().length()
                 + found.entry().map(entry -> entry.value().size()).orElse(0);
     }

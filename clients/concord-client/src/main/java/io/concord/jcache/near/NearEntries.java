@@ -89,9 +89,23 @@ final class NearEntries {
                     && known.revision() == found.entry().map(Entry::revision).orElse(0L)) {
                 known.found = found;
             } else {
-                put(new Copy(ticket.key(), found));
+                put(new Copy(ticket.key(), found, this));
             }
         }
+    }
+
+    /** Counts the expansion of a compressed value, and evicts copies for it. Returns whether the copy may keep the expanded value. */
+    synchronized boolean expand(Copy copy, long expansionBytes) {
+        long more = expansionBytes - copy.expansionBytes;
+        if (kept.get(copy.key) != copy || copy.bytes() + more > limits.bytesMax()) {
+            return false;
+        }
+        copy.expansionBytes = expansionBytes;
+        bytes += more;
+        while (bytes > limits.bytesMax()) {
+            remove(order.victim().key);
+        }
+        return kept.get(copy.key) == copy;
     }
 
     /** Ends a read that has no result to keep. */
