@@ -1,8 +1,10 @@
 package io.concord.jcache.codec;
 
 import java.lang.invoke.MethodType;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.Collection;
@@ -48,8 +50,26 @@ final class TypeFit {
             if (type instanceof WildcardType wildcard) {
                 return resolve(wildcard.getUpperBounds()[0]);
             }
+            if (type instanceof GenericArrayType array) {
+                return new Resolved(
+                        resolve(array.getGenericComponentType()).raw().arrayType(), List.of());
+            }
             var variables = List.<Type>of(raw.getTypeParameters());
-            return variables.contains(type) ? argument(variables.indexOf(type), variables.size()) : ANY;
+            if (variables.contains(type)) {
+                return argument(variables.indexOf(type), variables.size());
+            }
+            return type instanceof TypeVariable<?> variable ? inherited(variable) : ANY;
+        }
+
+        /** Resolves a variable of a superclass, or else takes its bound. */
+        private Resolved inherited(TypeVariable<?> variable) {
+            if (variable.getGenericDeclaration() instanceof Class<?> owner
+                    && owner.isAssignableFrom(raw)
+                    && raw.getGenericSuperclass() != null) {
+                return resolve(raw.getGenericSuperclass()).resolve(variable);
+            }
+            var bound = variable.getBounds()[0];
+            return resolve(bound instanceof ParameterizedType generic ? generic.getRawType() : bound);
         }
     }
 
