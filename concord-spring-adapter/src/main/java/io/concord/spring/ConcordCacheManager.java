@@ -20,6 +20,7 @@ import javax.cache.CacheManager;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -34,7 +35,7 @@ import org.springframework.cache.transaction.AbstractTransactionSupportingCacheM
  * named caches, and {@link #destroy} to close the client; entries stay in the cluster.
  */
 public class ConcordCacheManager extends AbstractTransactionSupportingCacheManager
-        implements DisposableBean, BeanFactoryAware, SmartInitializingSingleton {
+        implements DisposableBean, BeanFactoryAware, BeanNameAware, SmartInitializingSingleton {
     private static final System.Logger LOG = System.getLogger(ConcordCacheManager.class.getName());
 
     private final ConcordCacheManagerBuilder given;
@@ -44,6 +45,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     private final List<Consumer<ConcordSpringCache>> creationListeners = new CopyOnWriteArrayList<>();
     private @Nullable ClientManager client;
     private @Nullable BeanFactory beans;
+    private String beanName = "";
     private boolean destroyed;
 
     ConcordCacheManager(ConcordCacheManagerBuilder given) {
@@ -95,6 +97,11 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     @Override
     public void setBeanFactory(BeanFactory beans) {
         this.beans = beans;
+    }
+
+    @Override
+    public void setBeanName(String name) {
+        this.beanName = name;
     }
 
     @Override
@@ -233,10 +240,14 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
         }
     }
 
-    /** Waits for the writes under way, sends the remembered evictions, and closes the client. */
+    /**
+     * Waits for the writes under way, sends the remembered evictions, and closes the client. In a closing context, first destroys
+     * the other beans, which may still evict.
+     */
     @Override
     public void destroy() {
         try {
+            ShutdownOrder.destroyOthers(beans, beanName);
             flush(opened);
         } finally {
             closeClient();
