@@ -2,10 +2,8 @@ package io.concord.jcache;
 
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
-import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Tag;
-import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOperation;
@@ -14,6 +12,7 @@ import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.near.Borrower;
 import io.concord.jcache.near.NearCache;
+import io.concord.jcache.operation.BulkRemovals;
 import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.result.GroupedChanges;
 import io.concord.jcache.result.Resends;
@@ -23,7 +22,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -165,20 +163,14 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
             var opening = cache.open().wiring().store().opening();
             cache.close();
             var caller = CallerThread.ofChange(threads.steps());
-            caller.await(opening.begin().handle((opened, failure) -> namespace).thenCompose(this::destroyed));
+            caller.await(opening.begin().handle((opened, failure) -> namespace).thenCompose(removals()::destroy));
         } else {
-            CallerThread.ofChange(threads.steps()).await(destroyed(namespace));
+            CallerThread.ofChange(threads.steps()).await(removals().destroy(namespace));
         }
     }
 
-    /** Deletes the namespace. The default namespace cannot be deleted, so only its entries are. */
-    private CompletionStage<?> destroyed(Namespace namespace) {
-        return environment
-                .connection()
-                .write(
-                        namespace.equals(Namespace.DEFAULT)
-                                ? new DataOperation.DeleteRange(namespace, KeyRange.ALL, false)
-                                : new DataOperation.DestroyNamespace(namespace));
+    private BulkRemovals removals() {
+        return new BulkRemovals(environment.connection(), environment.timeout());
     }
 
     @Override
@@ -193,9 +185,8 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
 
     private CompletionStage<Long> deleteTagged(String tag) {
         requireOpen();
-        return environment
-                .connection()
-                .write(new DataOperation.DeleteTagged(new Tag(tag), Optional.empty(), false))
+        return removals()
+                .evict(new Tag(tag))
                 .whenComplete((reply, failure) -> forgetNearEntries())
                 .thenApplyAsync(reply -> ((DataOutcome.RangeDeleted) reply.outcome()).count(), threads.steps());
     }

@@ -38,8 +38,10 @@ final class Batch {
         if (!operations.isEmpty() && (operations.size() >= operationsMax || bytes + size > bytesMax)) {
             return false;
         }
-        // A server of an earlier release refuses a whole batch that opens a cache.
-        if (!operations.isEmpty() && operations.get(0).opensCache() != pending.opensCache()) {
+        // A server of an earlier release refuses a whole batch that opens or clears a cache.
+        if (!operations.isEmpty()
+                && (operations.get(0).opensCache() != pending.opensCache()
+                        || operations.get(0).clearsCache() != pending.clearsCache())) {
             return false;
         }
         bytes += size;

@@ -108,6 +108,11 @@ final class Pending {
         return operation instanceof BatchOperation.Write write && write.change() instanceof DataOperation.OpenCache;
     }
 
+    /** Returns whether the operation needs format level 4, and its caller falls back to another one. */
+    boolean clearsCache() {
+        return operation instanceof BatchOperation.Write write && write.change().cachedOnly();
+    }
+
     /** Returns whether this is a write whose outcome has an entry. */
     boolean isReturning() {
         return operation instanceof BatchOperation.Write write

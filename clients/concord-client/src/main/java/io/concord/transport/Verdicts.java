@@ -57,8 +57,13 @@ final class Verdicts {
     }
 
     private static Verdict refused(Pending pending, String code, String detail, boolean replayed) {
-        // Opening a cache twice is harmless, and its caller needs the code to fall back.
-        boolean isIndeterminate = pending.isIndeterminate() && !replayed && !pending.opensCache();
+        // Opening a cache twice is harmless, and a cluster below the level has not cleared it. Their callers need the
+        // code to fall back.
+        boolean fallsBack = pending.opensCache()
+                || (pending.clearsCache()
+                        && (code.equals(ErrorCode.UPGRADE_UNFINISHED.code())
+                                || code.equals(ErrorCode.INVALID_REQUEST.code())));
+        boolean isIndeterminate = pending.isIndeterminate() && !replayed && !fallsBack;
         return new Verdict.Failed(refused(pending.describe(), isIndeterminate, code, detail));
     }
 

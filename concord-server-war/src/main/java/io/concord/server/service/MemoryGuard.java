@@ -82,14 +82,14 @@ public final class MemoryGuard {
                 view.past().bytes());
     }
 
-    /** Returns whether an operation can grow evictable namespaces only. */
+    /** Returns whether an operation can grow evictable entries only. */
     private static boolean fillsCache(Operation operation, KeyspaceView view) {
         if (operation instanceof Transaction transaction) {
             return transaction.steps().filter(Operation::grows).allMatch(step -> fillsCache(step, view));
         }
         return operation instanceof DataOperation.OnEntry one
                 && view.namespace(one.at().namespace())
-                        .filter(NamespaceSummary::isEvictable)
+                        .filter(space -> space.eviction().evicts(one.at().key()))
                         .isPresent();
     }
 

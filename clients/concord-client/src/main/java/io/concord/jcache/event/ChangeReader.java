@@ -1,5 +1,6 @@
 package io.concord.jcache.event;
 
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Escaped;
 import io.concord.jcache.codec.LongKeys;
@@ -30,7 +31,7 @@ final class ChangeReader<K, V> {
     Optional<Change<K, V>> read(WatchedEvent event, List<Registration<K, V>> listeners) {
         var type = typeOf(event);
         var interested = listeners.stream().filter(each -> each.wants(type)).toList();
-        if (interested.isEmpty()) {
+        if (interested.isEmpty() || !CacheKeys.contains(event.key())) {
             return Optional.empty();
         }
         try {

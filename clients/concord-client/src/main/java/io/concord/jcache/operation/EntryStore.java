@@ -1,5 +1,6 @@
 package io.concord.jcache.operation;
 
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -242,11 +243,12 @@ public record EntryStore<K, V>(
                     outcome -> outcome instanceof DataOutcome.Touched touched && touched.existed());
         }
 
-        /** Removes all entries of a range in one commit. {@code quiet} keeps this from the listeners. */
+        /** Removes the cache's entries in a range. {@code quiet} keeps this from the listeners. */
         public CompletionStage<DataOutcome.RangeDeleted> deleteAll(KeyRange range, boolean quiet) {
             return write(
-                    new DataOperation.DeleteRange(store.namespace, range, quiet), store.near::invalidateAll, outcome ->
-                            (DataOutcome.RangeDeleted) outcome);
+                    DataOperation.DeleteRange.ofCache(store.namespace, range, quiet),
+                    store.near::invalidateAll,
+                    outcome -> (DataOutcome.RangeDeleted) outcome);
         }
 
         /** Returns the entries of a range that follow a key, by ascending key; null for the first ones. */
@@ -264,7 +266,11 @@ public record EntryStore<K, V>(
             var page = (DataOutcome.Listed) outcome;
             var entries = page.entries();
             return new Page<>(
-                    entries.stream().map(this::keyed).flatMap(Optional::stream).toList(),
+                    entries.stream()
+                            .filter(entry -> CacheKeys.contains(entry.key()))
+                            .map(this::keyed)
+                            .flatMap(Optional::stream)
+                            .toList(),
                     entries.isEmpty() ? null : entries.get(entries.size() - 1).key(),
                     page.more());
         }
@@ -331,7 +337,10 @@ public record EntryStore<K, V>(
             if (!where.allowsChange()) {
                 return interrupted();
             }
-            var reply = store.connection.write(change, left).whenComplete((answer, failure) -> forget.run());
+            var sent = change instanceof DataOperation.DeleteRange range
+                    ? new BulkRemovals(store.connection, left).clear(range)
+                    : store.connection.write(change, left);
+            var reply = sent.whenComplete((answer, failure) -> forget.run());
             forget.run();
             return reply;
         }

@@ -194,7 +194,7 @@ final class OpeningRequest {
     }
 
     /** A server of an earlier release cannot decode the request. */
-    private static boolean isTooOld(Throwable failure) {
+    static boolean isTooOld(Throwable failure) {
         return isRefused(failure, ErrorCode.INVALID_REQUEST) || isRefused(failure, ErrorCode.UPGRADE_UNFINISHED);
     }
 

@@ -21,6 +21,9 @@ public final class CommandLevel {
         if (operation instanceof Administration.RestorePart part) {
             return part.records().stream().mapToInt(BackupRecord::level).reduce(FormatLevel.FIRST, Math::max);
         }
+        if (operation instanceof DataOperation.Change change && change.cachedOnly()) {
+            return FormatLevel.FOURTH;
+        }
         if (operation instanceof DataOperation.OpenCache
                 || operation instanceof DataOperation.Fill
                 || operation instanceof Hold

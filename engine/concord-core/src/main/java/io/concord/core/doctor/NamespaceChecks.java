@@ -1,6 +1,6 @@
 package io.concord.core.doctor;
 
-import io.concord.core.model.Entry;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
@@ -17,9 +17,6 @@ import java.util.stream.Stream;
 final class NamespaceChecks {
     private static final int NAMED_MAX = 10;
     private static final String MAKE_EVICTABLE = "'concord namespace update NAME --evictable true'";
-
-    /** The Java client begins the key of a cache entry with a letter for its type. */
-    private static final Pattern CACHE_KEY = Pattern.compile("[a-z]:");
 
     private static final String CACHE_TYPES = "application/vnd.concord.";
 
@@ -72,13 +69,19 @@ final class NamespaceChecks {
                 || PRECIOUS.matcher(namespace.name()).find()) {
             return false;
         }
-        var entries = view.range(namespace, KeyRange.ALL).iterator();
-        return entries.hasNext() && isOfCache(entries.next());
+        return hasOnlyCacheEntries(view, namespace, KeyRange.ALL);
     }
 
-    private static boolean isOfCache(Entry entry) {
-        return entry.value().contentType().startsWith(CACHE_TYPES)
-                || CACHE_KEY.matcher(entry.key().text()).lookingAt();
+    /** Reads only the first entry of each type of key. The suggested command would evict plain entries, too. */
+    private static boolean hasOnlyCacheEntries(KeyspaceView view, Namespace namespace, KeyRange keys) {
+        var entries = view.range(namespace, keys);
+        if (entries.count() == 0) {
+            return true;
+        }
+        var first = entries.at(0);
+        return CacheKeys.contains(first.key())
+                ? hasOnlyCacheEntries(view, namespace, CacheKeys.afterTypeOf(first.key()))
+                : first.value().contentType().startsWith(CACHE_TYPES);
     }
 
     /** No warning, because a cluster that was healthy before an upgrade must be so afterwards. */

@@ -26,6 +26,15 @@ public record EvictionSettings(Evictable byOperator, Evictable byApplication, lo
         return evictable() == Evictable.YES;
     }
 
+    /** An application decides only about the entries of its cache, see {@link CacheKeys}. */
+    public boolean evictsPlainEntries() {
+        return byOperator == Evictable.YES;
+    }
+
+    public boolean evicts(Key key) {
+        return evictsPlainEntries() || (isEvictable() && CacheKeys.contains(key));
+    }
+
     public EvictionSettings withOperator(Evictable statement) {
         return new EvictionSettings(statement, byApplication, entriesMax, bytesMax);
     }

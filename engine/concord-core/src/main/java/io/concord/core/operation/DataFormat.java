@@ -45,6 +45,8 @@ import java.util.function.ToIntFunction;
  * 25   30   open cache:         string namespace, evictable, optional i64 entries max, optional i64 bytes max
  * 26   31   fill:               i64 stamp, bool has tags, the fields of a put without or with tags
  * 27   32   hold:               see {@link LoanFormat}
+ * 36   36   clear cache:        string namespace, bool quiet
+ * 37   37   evict tag:          as delete tagged
  *      19   get and touch:      name, expiry
  * </pre>
  */
@@ -73,6 +75,8 @@ public final class DataFormat {
         OPEN_CACHE(25, 30),
         FILL(26, 31),
         HOLD(27, 32),
+        CLEAR_CACHE(36, 36),
+        EVICT_TAG(37, 37),
         GET_AND_TOUCH(NONE, 19);
 
         private static final List<Type> ALL = List.of(values());
@@ -187,9 +191,13 @@ public final class DataFormat {
             case RANGE -> new DataOperation.Range(new Namespace(in.string()), EntryFormat.readKeys(in), in.i32());
             case DELETE_RANGE ->
                 new DataOperation.DeleteRange(new Namespace(in.string()), EntryFormat.readKeys(in), in.bool());
-            case DELETE_TAGGED ->
+            case CLEAR_CACHE -> DataOperation.DeleteRange.ofCache(new Namespace(in.string()), KeyRange.ALL, in.bool());
+            case DELETE_TAGGED, EVICT_TAG ->
                 new DataOperation.DeleteTagged(
-                        new Tag(in.string()), EntryFormat.readOptional(in, EntryFormat::readNamespace), in.bool());
+                        new Tag(in.string()),
+                        EntryFormat.readOptional(in, EntryFormat::readNamespace),
+                        in.bool(),
+                        type == Type.EVICT_TAG);
             default -> throw FormatException.unknownTag(OPERATION, type.inLog);
         };
     }
@@ -263,6 +271,11 @@ public final class DataFormat {
 
         @Override
         public ByteWriter deleteRange(DataOperation.DeleteRange deleteRange) {
+            if (deleteRange.cachedOnly()) {
+                return head.apply(Type.CLEAR_CACHE)
+                        .string(deleteRange.namespace().name())
+                        .bool(deleteRange.quiet());
+            }
             return keys(Type.DELETE_RANGE, deleteRange.namespace(), deleteRange.keys())
                     .bool(deleteRange.quiet());
         }
@@ -273,7 +286,8 @@ public final class DataFormat {
 
         @Override
         public ByteWriter deleteTagged(DataOperation.DeleteTagged deleteTagged) {
-            var out = head.apply(Type.DELETE_TAGGED).string(deleteTagged.tag().text());
+            var out = head.apply(deleteTagged.cachedOnly() ? Type.EVICT_TAG : Type.DELETE_TAGGED)
+                    .string(deleteTagged.tag().text());
             return EntryFormat.writeOptional(out, deleteTagged.namespace(), EntryFormat::writeNamespace)
                     .bool(deleteTagged.quiet());
         }

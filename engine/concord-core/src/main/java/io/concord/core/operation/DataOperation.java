@@ -50,6 +50,11 @@ public sealed interface DataOperation extends Operation
                     KeepLease,
                     RevokeLease,
                     Hold {
+        /** Returns whether this is a removal that spares all keys but {@link io.concord.core.model.CacheKeys}. */
+        default boolean cachedOnly() {
+            return false;
+        }
+
         /** Returns the operation that the log has for this change. */
         default DataOperation inLog() {
             return this;
@@ -209,8 +214,19 @@ public sealed interface DataOperation extends Operation
      *
      * @param quiet whether the events tell listeners of a cache to ignore the removal: JSR-107's {@code clear()} is quiet, its
      *     {@code removeAll()} is not
+     * @param cachedOnly see {@link Change#cachedOnly}; the range must have all keys
      */
-    record DeleteRange(Namespace namespace, KeyRange keys, boolean quiet) implements Step, Change, OnNamespace {
+    record DeleteRange(Namespace namespace, KeyRange keys, boolean quiet, boolean cachedOnly)
+            implements Step, Change, OnNamespace {
+        public DeleteRange(Namespace namespace, KeyRange keys, boolean quiet) {
+            this(namespace, keys, quiet, false);
+        }
+
+        /** Returns the removal of all entries of a cache, or of a range that has only keys of the cache. */
+        public static DeleteRange ofCache(Namespace namespace, KeyRange keys, boolean quiet) {
+            return new DeleteRange(namespace, keys, quiet, keys.isAll());
+        }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.deleteRange(this);
@@ -223,7 +239,12 @@ public sealed interface DataOperation extends Operation
      * @param namespace to remove them from; empty for all namespaces
      * @param quiet as in {@link DeleteRange}
      */
-    record DeleteTagged(Tag tag, Optional<Namespace> namespace, boolean quiet) implements Step, Change {
+    record DeleteTagged(Tag tag, Optional<Namespace> namespace, boolean quiet, boolean cachedOnly)
+            implements Step, Change {
+        public DeleteTagged(Tag tag, Optional<Namespace> namespace, boolean quiet) {
+            this(tag, namespace, quiet, false);
+        }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.deleteTagged(this);

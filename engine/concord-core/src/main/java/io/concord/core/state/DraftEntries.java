@@ -1,5 +1,6 @@
 package io.concord.core.state;
 
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
@@ -7,14 +8,15 @@ import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.Namespace;
-import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
+import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Recalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The entries and namespaces of a {@link Draft}. Records each change for the commit, the invalidations of caches and the loans. */
@@ -42,6 +44,10 @@ final class DraftEntries {
 
     Contents contents() {
         return contents;
+    }
+
+    int formatLevel() {
+        return before.history().level();
     }
 
     Loans loans() {
@@ -152,14 +158,29 @@ final class DraftEntries {
     }
 
     /** Returns the number of deleted entries. */
-    long deleteTagged(Namespace namespace, Tag tag, boolean quiet) {
-        var space = space(namespace);
-        var removed = space.tagged(tag);
+    long deleteCached(Namespace namespace, boolean quiet) {
+        invalidations = invalidations.ofAll(namespace);
+        return deleteAll(namespace, space(namespace).cached(), entry -> CacheKeys.contains(entry.key()), quiet);
+    }
+
+    /** Returns the number of deleted entries. */
+    long deleteTagged(Namespace namespace, DataOperation.DeleteTagged delete) {
+        Predicate<Entry> isSpared = entry -> delete.cachedOnly() && !CacheKeys.contains(entry.key());
+        var removed = space(namespace).tagged(delete.tag()).removeIf(isSpared);
         // A load of one of these keys may give its entry other tags.
         invalidations = invalidations.ofKeys(namespace, removed);
+        return deleteAll(
+                namespace,
+                removed,
+                entry -> entry.tags().contains(delete.tag()) && !isSpared.test(entry),
+                delete.quiet());
+    }
+
+    private long deleteAll(
+            Namespace namespace, PersistentMap<Key, Entry> removed, Predicate<Entry> isRemoved, boolean quiet) {
         return removed.isEmpty()
                 ? 0
-                : removeAll(namespace, removed, space.without(tag, removed), Removal.deletion(quiet));
+                : removeAll(namespace, removed, space(namespace).without(removed, isRemoved), Removal.deletion(quiet));
     }
 
     /** Returns the number of removed entries. */

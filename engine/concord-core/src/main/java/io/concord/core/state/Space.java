@@ -1,6 +1,7 @@
 package io.concord.core.state;
 
 import io.concord.core.format.Utf8;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EvictionSettings;
 import io.concord.core.model.Key;
@@ -36,13 +37,13 @@ final class Space {
     private final Head head;
     private final PersistentMap<Key, Entry> entries;
     private final SecondaryIndexes indexes;
-    private final long bytes;
+    private final Sizes sizes;
 
-    private Space(Head head, PersistentMap<Key, Entry> entries, SecondaryIndexes indexes, long bytes) {
+    private Space(Head head, PersistentMap<Key, Entry> entries, SecondaryIndexes indexes, Sizes sizes) {
         this.head = head;
         this.entries = entries;
         this.indexes = indexes;
-        this.bytes = bytes;
+        this.sizes = sizes;
     }
 
     static Space empty(NamespaceSettings settings) {
@@ -50,7 +51,7 @@ final class Space {
     }
 
     private static Space empty(Head head) {
-        return new Space(head, PersistentMap.empty(), SecondaryIndexes.NONE, 0);
+        return new Space(head, PersistentMap.empty(), SecondaryIndexes.NONE, Sizes.ZERO);
     }
 
     /** Returns the operator's settings. */
@@ -87,24 +88,35 @@ final class Space {
 
     /** Returns the total size of all keys, values, content types and tags. */
     long bytes() {
-        return bytes;
+        return sizes.all().bytes();
+    }
+
+    Sizes sizes() {
+        return sizes;
+    }
+
+    Size evictableSize() {
+        if (!isEvictable()) {
+            return Size.ZERO;
+        }
+        return eviction().evictsPlainEntries() ? sizes.all() : sizes.cached();
     }
 
     Space with(NamespaceSettings others) {
-        return new Space(new Head(others, eviction(), evictions()), entries, indexes, bytes);
+        return new Space(new Head(others, eviction(), evictions()), entries, indexes, sizes);
     }
 
     Space with(EvictionSettings others) {
-        return new Space(new Head(settings(), others, evictions()), entries, indexes, bytes);
+        return new Space(new Head(settings(), others, evictions()), entries, indexes, sizes);
     }
 
     Space afterEvicting(long count) {
-        return new Space(new Head(settings(), eviction(), evictions() + count), entries, indexes, bytes);
+        return new Space(new Head(settings(), eviction(), evictions() + count), entries, indexes, sizes);
     }
 
     /** Returns the approximate memory of the entries. */
     long memoryBytes() {
-        return memoryBytes(bytes, entries.size(), tagCount());
+        return sizes.all().memoryBytes();
     }
 
     static long memoryBytes(long bytes, long entries, long tags) {
@@ -121,16 +133,27 @@ final class Space {
                 head,
                 entries.put(entry.key(), entry),
                 indexes.with(entry, previous),
-                bytes + bytesOf(entry) - bytesOf(previous));
+                sizes.plus(entry.key(), Size.of(entry).minus(Size.of(previous))));
     }
 
     Space remove(Entry entry) {
-        return new Space(head, entries.remove(entry.key()), indexes.without(entry), bytes - bytesOf(entry));
+        return new Space(
+                head,
+                entries.remove(entry.key()),
+                indexes.without(entry),
+                sizes.plus(entry.key(), Size.ZERO.minus(Size.of(entry))));
     }
 
     /** Returns the entries of a key range. Copies no entries. */
     PersistentMap<Key, Entry> in(KeyRange range) {
         return range.isAll() ? entries : entries.dropWhile(range::beginsAfter).takeWhile(key -> !range.endsBefore(key));
+    }
+
+    /** Returns the entries with {@link CacheKeys}. Copies no entries. */
+    PersistentMap<Key, Entry> cached() {
+        return sizes.plain().entries() == 0
+                ? entries
+                : CacheKeys.RANGES.stream().map(this::in).reduce(PersistentMap.empty(), PersistentMap::followedBy);
     }
 
     /** Returns the entries with a tag, in time linear in their number. */
@@ -153,17 +176,13 @@ final class Space {
         return without(removed, entry -> removed.get(entry.key()) != null);
     }
 
-    /** Returns this namespace without the entries with a tag. {@code removed} must be exactly these entries. */
-    Space without(Tag tag, PersistentMap<Key, Entry> removed) {
-        return without(removed, entry -> entry.tags().contains(tag));
-    }
-
     /** Returns this namespace without the entries of a lease. {@code removed} must be exactly these entries. */
     Space withoutLease(long leaseId, PersistentMap<Key, Entry> removed) {
         return without(removed, entry -> entry.lifetime().leaseId() == leaseId);
     }
 
-    private Space without(PersistentMap<Key, Entry> removed, Predicate<Entry> isRemoved) {
+    /** Returns this namespace without the entries that pass a test. {@code removed} must be exactly these entries. */
+    Space without(PersistentMap<Key, Entry> removed, Predicate<Entry> isRemoved) {
         if (removed.size() == entries.size()) {
             return empty(head);
         }
@@ -238,14 +257,6 @@ final class Space {
                 head,
                 rest,
                 isWorthScanning(removed) ? indexes.removeIf(isRemoved) : indexes.without(removed),
-                rest.size() < removed.size() ? bytesIn(rest) : bytes - bytesIn(removed));
-    }
-
-    private static long bytesIn(PersistentMap<Key, Entry> part) {
-        long sum = 0;
-        for (var entry : part) {
-            sum += bytesOf(entry.getValue());
-        }
-        return sum;
+                rest.size() < removed.size() ? Sizes.of(rest) : sizes.minus(Sizes.of(removed)));
     }
 }

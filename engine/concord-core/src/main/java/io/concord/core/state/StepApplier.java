@@ -1,5 +1,7 @@
 package io.concord.core.state;
 
+import io.concord.core.format.FormatLevel;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Limits;
@@ -150,7 +152,9 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
         if (missing != null) {
             return missing;
         }
-        long count = draft.entries().deleteRange(deleteRange.namespace(), deleteRange.keys(), deleteRange.quiet());
+        long count = deleteRange.cachedOnly()
+                ? draft.entries().deleteCached(deleteRange.namespace(), deleteRange.quiet())
+                : draft.entries().deleteRange(deleteRange.namespace(), deleteRange.keys(), deleteRange.quiet());
         return new DataOutcome.RangeDeleted(draft.revision(), count);
     }
 
@@ -163,7 +167,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
         draft.entries().replace(draft.entries().invalidations().ofTag(deleteTagged.namespace(), deleteTagged.tag()));
         long count = 0;
         for (var namespace : deleteTagged.namespace().map(List::of).orElseGet(this::taggedNamespaces)) {
-            count += draft.entries().deleteTagged(namespace, deleteTagged.tag(), deleteTagged.quiet());
+            count += draft.entries().deleteTagged(namespace, deleteTagged);
         }
         return new DataOutcome.RangeDeleted(draft.revision(), count);
     }
@@ -232,20 +236,31 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
     /**
      * Returns the refusal of a write that would exceed a limit of the namespace, or null. An entry may always shrink, even if the
      * namespace is above its limit. An evictable namespace takes every entry that fits alone: the leader then makes room.
+     * From level 4 on, the limits of an application neither count nor refuse plain entries.
      */
     static @Nullable Refusal quotaRefusal(Draft draft, EntryName at, Value value, Tags tags) {
         var space = draft.entries().space(at.namespace());
-        var settings = space.settingsInForce();
-        if (space.isEvictable()
+        boolean separates = draft.entries().formatLevel() >= FormatLevel.FOURTH
+                && !space.eviction().evictsPlainEntries();
+        boolean isPlain = separates && !CacheKeys.contains(at.key());
+        var settings = isPlain ? space.settings() : space.settingsInForce();
+        if (!isPlain
+                && space.isEvictable()
                 && (settings.bytesMax() == 0 || Space.bytesOf(at.key(), value, tags) <= settings.bytesMax())) {
             return null;
         }
         var previous = draft.entries().get(at);
-        if (settings.entriesMax() > 0 && previous == null && space.entries().size() >= settings.entriesMax()) {
+        var forOperator = isPlain && space.isEvictable()
+                ? space.sizes().plain()
+                : space.sizes().all();
+        var forApplication = separates ? space.sizes().cached() : space.sizes().all();
+        long entries = (space.settings().entriesMax() > 0 ? forOperator : forApplication).entries();
+        long bytes = (space.settings().bytesMax() > 0 ? forOperator : forApplication).bytes();
+        if (settings.entriesMax() > 0 && previous == null && entries >= settings.entriesMax()) {
             return new Refusal.QuotaExceeded(draft.revisionBefore(), Refusal.Quota.ENTRIES, settings.entriesMax());
         }
         long growth = Space.bytesOf(at.key(), value, tags) - Space.bytesOf(previous);
-        if (settings.bytesMax() > 0 && growth > 0 && space.bytes() + growth > settings.bytesMax()) {
+        if (settings.bytesMax() > 0 && growth > 0 && bytes + growth > settings.bytesMax()) {
             return new Refusal.QuotaExceeded(draft.revisionBefore(), Refusal.Quota.BYTES, settings.bytesMax());
         }
         return null;

@@ -6,8 +6,10 @@ import io.concord.core.model.EntryName;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
+import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** One command of each kind that format level 3 has added. */
+/** One command of each kind that format levels 3 and 4 have added. */
 public final class SampleCacheCommands {
     private static final Namespace PRICES = new Namespace("prices");
 
@@ -53,6 +55,8 @@ public final class SampleCacheCommands {
         changes.put(
                 "open-cache",
                 new DataOperation.OpenCache(PRICES, Evictable.IF_EMPTY, Optional.of(100L), Optional.empty()));
+        changes.put("clear-cache", DataOperation.DeleteRange.ofCache(PRICES, KeyRange.ALL, true));
+        changes.put("evict-tag", new DataOperation.DeleteTagged(new Tag("drinks"), Optional.empty(), false, true));
         changes.put("fill", new DataOperation.Fill(put, 12));
         changes.put(
                 "hold",

@@ -53,11 +53,7 @@ record Likeness(NaiveStore naive, KeyspaceView view) {
         var expected =
                 state.namespaces.keySet().stream().sorted().map(state::summary).toList();
         assertThat(view.namespaces()).isEqualTo(expected);
-        assertThat(view.evictableBytes())
-                .isEqualTo(expected.stream()
-                        .filter(space -> state.isEvictable(space.namespace()))
-                        .mapToLong(NamespaceSummary::memoryBytes)
-                        .sum());
+        assertThat(view.evictableBytes()).isEqualTo(state.evictableBytes());
     }
 
     private void checkLeases() {

@@ -190,7 +190,9 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
             return missing(deleteRange.namespace());
         }
         long count = state.delete(
-                name -> NaiveConditions.within(name, deleteRange.namespace(), deleteRange.keys()), deleteRange.quiet());
+                name -> NaiveConditions.within(name, deleteRange.namespace(), deleteRange.keys())
+                        && (!deleteRange.cachedOnly() || NaiveState.isCached(name)),
+                deleteRange.quiet());
         return new DataOutcome.RangeDeleted(state.revisionByNow(), count);
     }
 
@@ -202,7 +204,8 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
         }
         long count = state.delete(
                 name -> (only.isEmpty() || only.get().equals(name.namespace()))
-                        && state.entry(name).tags().ascending().contains(deleteTagged.tag()),
+                        && state.entry(name).tags().ascending().contains(deleteTagged.tag())
+                        && (!deleteTagged.cachedOnly() || NaiveState.isCached(name)),
                 deleteTagged.quiet());
         return new DataOutcome.RangeDeleted(state.revisionByNow(), count);
     }

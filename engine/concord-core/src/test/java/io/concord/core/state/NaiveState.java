@@ -132,6 +132,19 @@ final class NaiveState {
                 || (said.byOperator() != Evictable.NO && said.byApplication() == Evictable.YES);
     }
 
+    static boolean isCached(EntryName name) {
+        return name.key().text().matches("(?s)[#0-9A-Za-z]:.*");
+    }
+
+    long evictableBytes() {
+        return named(name -> eviction(name.namespace()).byOperator() == Evictable.YES
+                        || (isEvictable(name.namespace()) && isCached(name)))
+                .stream()
+                .mapToLong(name ->
+                        bytes(entry(name)) + 400 + 200L * entry(name).tags().size())
+                .sum();
+    }
+
     NamespaceSummary summary(Namespace namespace) {
         long overhead = named(name -> name.namespace().equals(namespace)).stream()
                 .mapToLong(name -> 400 + 200L * entry(name).tags().size())

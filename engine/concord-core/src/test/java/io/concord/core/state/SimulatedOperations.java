@@ -33,7 +33,19 @@ import org.jspecify.annotations.Nullable;
 /** Random operations of every type on few keys, with short lifetimes and narrow quotas. */
 final class SimulatedOperations {
     private static final String[] KEYS = {
-        "a", "a\u0000", "ab", "abc", "b", "\ud7ff", "\uff5e", "\uff5ex", "\ud83d\ude00", "\ud83d\ude00a", "\udbff\udfff"
+        "a",
+        "a\u0000",
+        "a:1",
+        "ab",
+        "abc",
+        "b",
+        "b:",
+        "\ud7ff",
+        "\uff5e",
+        "\uff5ex",
+        "\ud83d\ude00",
+        "\ud83d\ude00a",
+        "\udbff\udfff"
     };
     private static final String[] PREFIXES = {"", "a", "ab", "\ud83d\ude00", "\uff5e", "c", "\udbff\udfff"};
     private static final String[] TAGS = {"t", "t\u0000", "ta", "\uff5e", "\ud83d\ude00"};
@@ -128,8 +140,11 @@ final class SimulatedOperations {
             case 3, 4 -> new DataOperation.Increment(at(), random.nextInt(9) - 4, random.nextInt(9), expiry());
             case 5 -> new DataOperation.Get(at());
             case 6 -> new DataOperation.Range(namespace(), keys(), 1 + random.nextInt(5));
-            case 7 -> new DataOperation.DeleteRange(namespace(), keys(), random.nextBoolean());
-            case 8 -> new DataOperation.DeleteTagged(tag(), scope(), random.nextBoolean());
+            case 7 ->
+                random.nextInt(4) == 0
+                        ? DataOperation.DeleteRange.ofCache(namespace(), KeyRange.ALL, random.nextBoolean())
+                        : new DataOperation.DeleteRange(namespace(), keys(), random.nextBoolean());
+            case 8 -> new DataOperation.DeleteTagged(tag(), scope(), random.nextBoolean(), random.nextInt(4) == 0);
             default -> new DataOperation.Put(at(), value(), precondition(), expiry(), random.nextInt(3) == 0, tags());
         };
     }

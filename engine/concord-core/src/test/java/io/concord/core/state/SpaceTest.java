@@ -41,7 +41,10 @@ class SpaceTest {
         var tag = new Tag("old");
 
         assertRemoved(space, space.in(range), space.without(range, space.in(range)));
-        assertRemoved(space, space.in(range), space.without(tag, space.tagged(tag)));
+        assertRemoved(
+                space,
+                space.in(range),
+                space.without(space.tagged(tag), entry -> entry.tags().contains(tag)));
         assertRemoved(space, space.in(range), space.without(space.in(range)));
         assertRemoved(space, space.ofLease(1), space.withoutLease(1, space.ofLease(1)));
     }

@@ -1,0 +1,100 @@
+package io.concord.jcache.operation;
+
+import io.concord.core.model.CacheKeys;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Namespace;
+import io.concord.core.model.Tag;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOperation.DeleteRange;
+import io.concord.core.operation.DataOperation.DeleteTagged;
+import io.concord.core.operation.DataOutcome.RangeDeleted;
+import io.concord.core.operation.Reply;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.transport.StoreConnection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Removes many entries of caches, and spares the plain entries of their namespaces, see {@link CacheKeys}.
+ *
+ * @param left the time limit of each request
+ */
+public record BulkRemovals(StoreConnection connection, Duration left) {
+    /** Below format level 4, the cluster also removes plain entries with the tag. */
+    public CompletionStage<Reply> evict(Tag tag) {
+        return connection
+                .write(new DeleteTagged(tag, Optional.empty(), false, true), left)
+                .exceptionallyCompose(failure -> OpeningRequest.isTooOld(failure)
+                        ? connection.write(new DeleteTagged(tag, Optional.empty(), false), left)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Deletes the namespace of a cache, or only the cache's entries if the namespace is shared. */
+    public CompletionStage<Reply> destroy(Namespace namespace) {
+        return isShared(namespace)
+                .thenCompose(shared -> shared
+                        ? clear(DeleteRange.ofCache(namespace, KeyRange.ALL, false))
+                        : connection.write(new DataOperation.DestroyNamespace(namespace), left));
+    }
+
+    /** Takes one commit. Below format level 4, a shared namespace takes one for each type of key. */
+    CompletionStage<Reply> clear(DeleteRange clear) {
+        return connection
+                .write(clear, left)
+                .exceptionallyCompose(failure -> clear.cachedOnly() && OpeningRequest.isTooOld(failure)
+                        ? isShared(clear.namespace())
+                                .thenCompose(shared -> shared ? deleteByType(clear) : delete(clear, KeyRange.ALL))
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletionStage<Reply> deleteByType(DeleteRange clear) {
+        return CacheKeys.RANGES.stream()
+                .map(keys -> delete(clear, keys))
+                .reduce((one, other) -> one.thenCombine(other, BulkRemovals::sum))
+                .orElseThrow();
+    }
+
+    private CompletionStage<Reply> delete(DeleteRange clear, KeyRange keys) {
+        return connection.write(new DeleteRange(clear.namespace(), keys, clear.quiet()), left);
+    }
+
+    /** Synchronous listeners await the revision, so it must be that of a removal. */
+    private static Reply sum(Reply one, Reply other) {
+        var first = (RangeDeleted) one.outcome();
+        var second = (RangeDeleted) other.outcome();
+        if (first.count() == 0 || second.count() == 0) {
+            return first.count() == 0 ? other : one;
+        }
+        return Reply.first(
+                new RangeDeleted(Math.max(first.revision(), second.revision()), first.count() + second.count()));
+    }
+
+    /** Returns whether the namespace may have plain entries. A caller that may not read it must assume so. */
+    private CompletionStage<Boolean> isShared(Namespace namespace) {
+        if (namespace.equals(Namespace.DEFAULT)) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return hasPlainEntry(namespace, KeyRange.ALL).exceptionallyCompose(failure -> {
+            boolean isHidden = OpeningRequest.isRefused(failure, ErrorCode.FORBIDDEN);
+            return isHidden || OpeningRequest.isRefused(failure, ErrorCode.NAMESPACE_NOT_FOUND)
+                    ? CompletableFuture.completedFuture(isHidden)
+                    : CompletableFuture.failedFuture(failure);
+        });
+    }
+
+    /** Reads only the first key of each type. */
+    private CompletionStage<Boolean> hasPlainEntry(Namespace namespace, KeyRange range) {
+        return connection
+                .read(new BatchOperation.Scan(namespace, range, null, 1, true, false), left)
+                .thenCompose(reply -> {
+                    var keys = ((BatchOutcome.KeyPage) reply.outcome()).keys();
+                    return !keys.isEmpty() && CacheKeys.contains(keys.get(0))
+                            ? hasPlainEntry(namespace, CacheKeys.afterTypeOf(keys.get(0)))
+                            : CompletableFuture.completedFuture(!keys.isEmpty());
+                });
+    }
+}

@@ -1,0 +1,32 @@
+package io.concord.core.model;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Tells the entries of a cache from the <i>plain</i> entries of its namespace, such as configuration and locks. A cache's key
+ * begins with one character for its type, and a colon. Commands of the log depend on this rule, so it never changes.
+ */
+public final class CacheKeys {
+    /** The keys of each type, in ascending order. */
+    public static final List<KeyRange> RANGES = IntStream.rangeClosed('#', 'z')
+            .filter(CacheKeys::isType)
+            .mapToObj(type -> KeyRange.prefix((char) type + ":"))
+            .toList();
+
+    private CacheKeys() {}
+
+    public static boolean contains(Key key) {
+        var text = key.text();
+        return text.length() > 1 && text.charAt(1) == ':' && isType(text.charAt(0));
+    }
+
+    /** Returns the keys that follow all keys with the type of this cache key. */
+    public static KeyRange afterTypeOf(Key key) {
+        return new KeyRange("", new Key(key.text().charAt(0) + ";"), null);
+    }
+
+    private static boolean isType(int character) {
+        return character == '#' || (character <= 'z' && Character.isLetterOrDigit(character));
+    }
+}
