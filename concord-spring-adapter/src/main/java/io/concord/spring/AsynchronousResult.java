@@ -113,7 +113,7 @@ final class AsynchronousResult {
         if (result instanceof CompletableFuture<?> future) {
             return MethodCall.completingWithin(
                     null,
-                    future.handle((value, failure) -> writes)
+                    future.handle((value, failure) -> takeWrites())
                             .thenCompose(all -> all)
                             .thenCompose(written -> future)
                             .exceptionallyCompose(
@@ -142,8 +142,14 @@ final class AsynchronousResult {
                         begun.isDone() ? Runnable::run : withContext(executor)));
     }
 
+    /** Synchronized, because the body and the caller's publisher can end on different threads. */
+    synchronized void settleChanges() {
+        call.settleChanges();
+    }
+
     /** Returns the writes so far and forgets them, so that a new subscription does not see their failure. */
     CompletableFuture<?> takeWrites() {
+        settleChanges();
         var taken = writes;
         writes = NO_WRITES;
         return taken;

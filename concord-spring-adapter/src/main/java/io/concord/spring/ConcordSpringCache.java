@@ -2,6 +2,7 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -122,6 +123,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     private void missed(@Nullable MethodCall call, Object key) {
         if (call != null) {
+            call.settleChanges();
             call.missed(new MethodCall.Miss(this, key, results.snapshotKey(key), results.stamp()));
             return;
         }
@@ -150,7 +152,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @SuppressWarnings("CatchingUnchecked")
     private Object loaded(Callable<?> loader) {
         try {
-            return toStoreValue(loader.call());
+            return toStoreValue(Loading.during(loader::call));
         } catch (Throwable e) {
             throw new LoadFailure(e);
         }
@@ -174,7 +176,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
             unwrapped.check(getName());
         }
         Supplier<CompletionStage<Object>> loader = () -> CompletableFuture.completedFuture(valueLoader)
-                .thenCompose(Supplier::get)
+                .thenCompose(body -> Objects.requireNonNull(Loading.during(body::get)))
                 .<Object>thenApply(this::toStoreValue)
                 .exceptionallyCompose(
                         failure -> CompletableFuture.failedFuture(new LoadFailure(Stages.cause(failure))));
@@ -203,8 +205,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     private Runnable preparePut(Object key, @Nullable Object value, boolean delayed) {
         var write = puts.prepare(key, value, delayed);
-        return () -> finish(
-                write.get(), false, (handler, failure) -> handler.handleCachePutError(failure, this, key, value));
+        return () -> finish(write, false, (handler, failure) -> handler.handleCachePutError(failure, this, key, value));
     }
 
     final Object storable(Object key, @Nullable Object value) {
@@ -256,28 +257,28 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     private boolean remove(Object key, boolean immediately) {
         directMisses.take(key);
         return finish(
-                results.evict(key),
+                () -> results.evict(key),
                 immediately,
                 (handler, failure) -> handler.handleCacheEvictError(failure, this, key));
     }
 
     private boolean removeAll(boolean immediately) {
         forgetMiss();
-        return finish(results.clear(), immediately, (handler, failure) -> handler.handleCacheClearError(failure, this));
+        return finish(results::clear, immediately, (handler, failure) -> handler.handleCacheClearError(failure, this));
     }
 
     /** Waits for a write as the settings say. For an asynchronous method, its result waits, and gets the failure. */
     private boolean finish(
-            CompletionStage<?> write, boolean immediately, BiConsumer<CacheErrorHandler, RuntimeException> report) {
-        var awaited = reach.awaited(write, immediately);
+            Supplier<CompletionStage<?>> write,
+            boolean immediately,
+            BiConsumer<CacheErrorHandler, RuntimeException> report) {
+        Supplier<CompletionStage<Boolean>> start = () -> reach.awaited(write.get(), immediately);
         var call = MethodCall.current();
-        if (call == null || !call.isAsynchronous()) {
-            return Stages.await(awaited);
+        // The end of a transaction repeats its changes together.
+        if (call == null || (!call.isAsynchronous() && Reach.currentTransaction() != null)) {
+            return Stages.await(start.get());
         }
-        if (retrievals.staysOnThread(call)) {
-            awaited.exceptionally(failure -> false).toCompletableFuture().join();
-        }
-        call.asynchronous().endAfter(awaited, continuations, report);
-        return false;
+        var blocks = call.isAsynchronous() && retrievals.staysOnThread(call);
+        return call.changes().run(new CallChanges.Write(start, blocks, continuations, report), immediately);
     }
 }

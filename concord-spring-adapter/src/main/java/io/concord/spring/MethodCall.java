@@ -35,6 +35,7 @@ final class MethodCall implements MethodInvocation {
     private @Nullable DelayedPuts delayed;
     private @Nullable CallSnapshots snapshots;
     private @Nullable AsynchronousResult result;
+    private @Nullable CallChanges changes;
     private int puts;
 
     /** A read of this call that returned no value. The snapshot is that of the key. */
@@ -99,6 +100,9 @@ final class MethodCall implements MethodInvocation {
         } finally {
             CURRENT.set(before);
             afterPuts();
+            if (result == null) {
+                settleChanges();
+            }
         }
         return result == null || returned == null ? returned : result.toCaller(returned);
     }
@@ -106,6 +110,7 @@ final class MethodCall implements MethodInvocation {
     /** Runs the body of the method. */
     @Override
     public @Nullable Object proceed() throws Throwable {
+        settleChanges();
         if (isAsynchronous()) {
             return asynchronous().fromBody();
         }
@@ -121,7 +126,7 @@ final class MethodCall implements MethodInvocation {
     @Nullable Object runBody() throws Throwable {
         var before = enter(null);
         try {
-            return invocation.proceed();
+            return storesResult() ? Loading.during(invocation::proceed) : invocation.proceed();
         } finally {
             CURRENT.set(before);
         }
@@ -157,6 +162,22 @@ final class MethodCall implements MethodInvocation {
             result = new AsynchronousResult(this, context);
         }
         return result;
+    }
+
+    boolean storesResult() {
+        return misses != null || CachedMethod.isSync(this) || CachedMethod.hasCachePut(this);
+    }
+
+    CallChanges changes() {
+        if (changes == null) {
+            changes = new CallChanges(this);
+        }
+        return changes;
+    }
+
+    /** Runs before a load takes its stamp, before the body, and at the end. Returns null if the call has changed nothing. */
+    @Nullable CompletionStage<?> settleChanges() {
+        return changes == null ? null : changes.settle();
     }
 
     CallSnapshots snapshots() {

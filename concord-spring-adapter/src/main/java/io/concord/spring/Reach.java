@@ -63,6 +63,11 @@ final class Reach implements ResultPolicy {
     }
 
     @Override
+    public boolean isLoading() {
+        return Loading.isActive();
+    }
+
+    @Override
     public String keyPrefix() {
         return settings.keyPrefix();
     }

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
@@ -35,7 +36,7 @@ final class ReactiveCalls {
         if (adapter == null) {
             return result;
         }
-        var body = bounded(Flux.from(adapter.toPublisher(result)), null, call);
+        var body = bounded(loading(adapter.toPublisher(result), call), null, call);
         if (CachedMethod.isSync(call)) {
             return converted(body, adapter);
         }
@@ -43,6 +44,13 @@ final class ReactiveCalls {
         return expected.isMultiValue()
                 ? withSnapshots(body, call).doOnComplete(() -> call.beforePuts(null))
                 : body.singleOrEmpty().doOnSuccess(call::beforePuts);
+    }
+
+    private static Flux<Object> loading(Publisher<Object> body, MethodCall call) {
+        var source = Flux.from(body);
+        return call.storesResult()
+                ? Flux.from(subscriber -> Loading.during(() -> source.subscribeWith(subscriber)))
+                : source;
     }
 
     private static Flux<Object> withSnapshots(Flux<Object> body, MethodCall call) {
@@ -143,6 +151,10 @@ final class ReactiveCalls {
         @Override
         public void onComplete() {
             MethodCall.within(below, next::onComplete);
+            if (below != null) {
+                // Spring evicts at the end of a Flux even if the caller has cancelled.
+                below.asynchronous().settleChanges();
+            }
         }
     }
 

@@ -40,7 +40,10 @@ final class Retrievals {
     @Nullable CompletableFuture<?> read(Object key, UnaryOperator<@Nullable Object> wrap) {
         var call = MethodCall.current();
         var stays = staysOnThread(call);
-        var read = results.getAsync(key).toCompletableFuture();
+        var evicted = call == null ? null : call.settleChanges();
+        var asked = results.getAsync(key).toCompletableFuture();
+        var read =
+                evicted == null ? asked : evicted.thenCompose(settled -> asked).toCompletableFuture();
         var known = (stays || read.isDone())
                 && read.handle((found, failure) -> failure == null).join();
         if (call == null) {

@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.jcache.api.ChangeGroup;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,9 +23,9 @@ record Advice(
         @Nullable Object run() throws Exception;
     }
 
-    @Nullable Object around(Invocation call, Body body) throws Exception {
+    @Nullable Object around(Invocation call, ChangeGroup changes, Body body) throws Exception {
         if (call.getCacheAnnotation() instanceof CacheResult result) {
-            return load(call, body, result.skipGet());
+            return load(call, () -> MethodCache.loading(body), result.skipGet());
         }
         if (call.operation().attributes.after()) {
             var change = new AtomicReference<Runnable>(() -> change(call));
@@ -37,11 +38,31 @@ record Advice(
                 }
                 return result;
             };
-            Runnable after = () -> Objects.requireNonNull(change.get()).run();
+            Runnable after = () -> together(changes, Objects.requireNonNull(change.get()));
             return run(call.operation(), returning, result -> after.run(), thrown -> after.run());
         }
-        change(call);
+        together(changes, () -> change(call));
         return body.run();
+    }
+
+    /** Makes a change act together with those of the method's other annotations. */
+    private static void together(ChangeGroup changes, Runnable change) {
+        try {
+            changes.collect(() -> {
+                change.run();
+                return true;
+            });
+        } finally {
+            settle(changes);
+        }
+    }
+
+    private static void settle(ChangeGroup changes) {
+        try {
+            changes.settle((policy, rounds) -> rounds).toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     private void change(Invocation call) {

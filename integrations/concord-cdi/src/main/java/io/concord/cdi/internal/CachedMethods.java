@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.jcache.api.ChangeGroup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -38,10 +39,12 @@ public class CachedMethods {
                 call,
                 extension
                         .operations(call.getTarget().getClass(), call.getMethod())
-                        .iterator());
+                        .iterator(),
+                new ChangeGroup());
     }
 
-    private @Nullable Object invoke(InvocationContext call, Iterator<Operation> operations) throws Exception {
+    private @Nullable Object invoke(InvocationContext call, Iterator<Operation> operations, ChangeGroup changes)
+            throws Exception {
         if (!operations.hasNext()) {
             return call.proceed();
         }
@@ -52,7 +55,7 @@ public class CachedMethods {
             advice = prepare(operation);
             prepared.put(operation, advice);
         }
-        return advice.around(new Invocation(operation, call), () -> invoke(call, operations));
+        return advice.around(new Invocation(operation, call), changes, () -> invoke(call, operations, changes));
     }
 
     @SuppressWarnings("unchecked")

@@ -30,6 +30,8 @@ final class MethodCache implements ResultPolicy {
     private static final ThreadLocal<CacheTransaction> TRANSACTION = new ThreadLocal<>();
     private static final ThreadLocal<Type> RESULT_TYPE = new ThreadLocal<>();
 
+    private static final ThreadLocal<Boolean> LOADING = ThreadLocal.withInitial(() -> false);
+
     private final String name;
     private final Transactions transactions;
     private final CachedResults results;
@@ -147,6 +149,22 @@ final class MethodCache implements ResultPolicy {
 
     long unstoredResults() {
         return unstored.get();
+    }
+
+    /** Runs the body of a method whose result is cached. */
+    static @Nullable Object loading(Advice.Body body) throws Exception {
+        var nested = LOADING.get();
+        LOADING.set(true);
+        try {
+            return body.run();
+        } finally {
+            LOADING.set(nested);
+        }
+    }
+
+    @Override
+    public boolean isLoading() {
+        return LOADING.get();
     }
 
     @Override
