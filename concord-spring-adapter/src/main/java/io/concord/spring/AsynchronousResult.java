@@ -19,6 +19,7 @@ final class AsynchronousResult {
 
     private final MethodCall call;
     private final CallerContext context;
+    private final LateChanges lateChanges = new LateChanges();
     private CompletableFuture<?> writes = NO_WRITES;
     private @Nullable CompletableFuture<?> read;
     private boolean leavesThread;
@@ -41,6 +42,10 @@ final class AsynchronousResult {
     CompletableFuture<?> continueAfter(CompletionStage<?> stage) {
         read = MethodCall.completingWithin(call, stage);
         return read;
+    }
+
+    LateChanges lateChanges() {
+        return lateChanges;
     }
 
     /** Returns the read that Spring waits for; null if Spring calls the method directly. */
@@ -93,6 +98,7 @@ final class AsynchronousResult {
         if (body == null && thrown == null) {
             try {
                 call.snapshots().beforeBody(call.getMethod());
+                lateChanges.join(call);
                 body = call.runBody();
                 call.snapshots().afterBody();
             } catch (Throwable e) {

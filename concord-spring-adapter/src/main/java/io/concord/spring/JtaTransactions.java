@@ -86,6 +86,30 @@ final class JtaTransactions implements Synchronization {
                 : null;
     }
 
+    /** Returns whether this thread has a transaction that can no longer commit, for example after a timeout. */
+    static boolean isRollbackOnly() {
+        return !MANAGERS.isEmpty()
+                && MANAGERS.stream()
+                        .map(known -> status(known.get()))
+                        .anyMatch(status -> status == Status.STATUS_MARKED_ROLLBACK
+                                || status == Status.STATUS_ROLLING_BACK
+                                || status == Status.STATUS_ROLLEDBACK);
+    }
+
+    private static int status(@Nullable JtaTransactionManager spring) {
+        var registry = spring == null ? null : spring.getTransactionSynchronizationRegistry();
+        var manager = spring == null ? null : spring.getTransactionManager();
+        try {
+            if (registry != null) {
+                return registry.getTransactionStatus();
+            }
+            return manager == null ? Status.STATUS_NO_TRANSACTION : manager.getStatus();
+        } catch (SystemException | IllegalStateException e) {
+            LOG.log(Level.DEBUG, "The status of the JTA transaction is unknown", e);
+            return Status.STATUS_UNKNOWN;
+        }
+    }
+
     private static boolean isOpen(int status) {
         return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
     }

@@ -26,6 +26,9 @@ record Puts(ConcordSpringCache cache, CachedResults results, Reach reach, Direct
         var values = valueOf(call, value, delayed);
         return () -> {
             var keyThen = keys.get();
+            if (keyThen != null && LateChanges.isUncommitted(call)) {
+                return isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
+            }
             var valueThen = values.get();
             if (keyThen != null && !raced && (value == null || valueThen != null)) {
                 return write.apply(keyThen, cache.storable(keyThen, valueThen));

@@ -6,11 +6,14 @@ import io.concord.embedded.ConcordTest;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -21,6 +24,14 @@ class ContainerTransactionTest {
     private final Container container = new Container();
     private final JtaTransactionManager jta = new JtaTransactionManager(container);
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+
+    @EnableCaching
+    static class Updates {
+        @CachePut(cacheNames = "prices", key = "'tea'")
+        public CompletableFuture<String> put(CompletableFuture<String> price) {
+            return price;
+        }
+    }
 
     @AfterEach
     void close() {
@@ -35,6 +46,7 @@ class ContainerTransactionTest {
         if (jtaIsBean) {
             context.registerBean(JtaTransactionManager.class, () -> jta);
         }
+        context.register(Updates.class);
         context.refresh();
         return Objects.requireNonNull(context.getBean(CacheManager.class).getCache("prices"));
     }
@@ -45,6 +57,37 @@ class ContainerTransactionTest {
 
     private static void loadElsewhere(Cache cache, String key) {
         CompletableFuture.runAsync(() -> cache.get(key, () -> "old")).join();
+    }
+
+    @Test
+    void a_transaction_that_cannot_commit_stores_nothing() {
+        var cache = start(false, true);
+
+        container.begin();
+        container.setRollbackOnly();
+        cache.put("tea", "rolled back");
+        container.rollback();
+
+        assertThat(cache.get("tea")).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_result_that_completes_after_the_end_is_stored_only_after_a_commit(boolean commits) {
+        var cache = start(false, true);
+        var price = new CompletableFuture<String>();
+
+        container.begin();
+        var result = context.getBean(Updates.class).put(price);
+        if (commits) {
+            container.commit();
+        } else {
+            container.rollback();
+        }
+        price.complete("new");
+        result.join();
+
+        assertThat(cache.get("tea", String.class)).isEqualTo(commits ? "new" : null);
     }
 
     @ParameterizedTest

@@ -1,0 +1,37 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins the changes of an asynchronous method to the transaction in which it ran. Spring makes them on the thread that completes the
+ * result, before or after the end of that transaction.
+ */
+final class LateChanges {
+    private volatile boolean rolledBack;
+
+    /** Call this on the thread that runs the method. */
+    void join(MethodCall call) {
+        var transaction = Reach.currentTransaction();
+        if (transaction != null) {
+            var work = call.work();
+            transaction.atEnd(this, outcome -> {
+                rolledBack = outcome != Outcome.COMMITTED;
+                // The work stays, because an outer transaction ends again.
+                var due = new CacheTransaction();
+                work.copyTo(due);
+                return due.start(outcome, part -> {});
+            });
+        }
+    }
+
+    /** Returns whether a value must not be stored, because its transaction cannot commit and would not remove it. */
+    static boolean isUncommitted(@Nullable MethodCall call) {
+        return (call != null && call.isAsynchronous() && call.asynchronous().lateChanges().rolledBack)
+                || (Reach.HAS_TRANSACTIONS
+                        && Transactions.HAS_JTA
+                        && !Transactions.isManagedBySpring()
+                        && JtaTransactions.isRollbackOnly());
+    }
+}
