@@ -1,6 +1,7 @@
 package io.concord.jcache.operation;
 
 import io.concord.core.model.CacheKeys;
+import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Tag;
@@ -14,6 +15,7 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,15 +49,30 @@ public record BulkRemovals(StoreConnection connection, Duration left) {
                 .write(clear, left)
                 .exceptionallyCompose(failure -> clear.cachedOnly() && OpeningRequest.isTooOld(failure)
                         ? isShared(clear.namespace())
-                                .thenCompose(shared -> shared ? deleteByType(clear) : delete(clear, KeyRange.ALL))
+                                .thenCompose(shared ->
+                                        shared ? deleteByType(clear, CacheKeys.RANGES) : delete(clear, KeyRange.ALL))
                         : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletionStage<Reply> deleteByType(DeleteRange clear) {
-        return CacheKeys.RANGES.stream()
-                .map(keys -> delete(clear, keys))
-                .reduce((one, other) -> one.thenCombine(other, BulkRemovals::sum))
-                .orElseThrow();
+    /** Deletes before it reads: each deletion also refuses the loads under way, so a skipped type gets no old value later. */
+    private CompletionStage<Reply> deleteByType(DeleteRange clear, List<KeyRange> types) {
+        return delete(clear, types.get(0))
+                .thenCompose(first -> skipEmpty(clear.namespace(), types.subList(1, types.size()))
+                        .thenCompose(rest -> rest.isEmpty()
+                                ? CompletableFuture.completedFuture(first)
+                                : deleteByType(clear, rest).thenApply(others -> sum(first, others))));
+    }
+
+    /** Drops the leading types that have no entries. If the read fails, drops none. */
+    private CompletionStage<List<KeyRange>> skipEmpty(Namespace namespace, List<KeyRange> types) {
+        if (types.isEmpty()) {
+            return CompletableFuture.completedFuture(types);
+        }
+        return firstKey(namespace, new KeyRange("", new Key(types.get(0).prefix()), null))
+                .thenApply(key -> types.stream()
+                        .dropWhile(type -> key.map(type::endsBefore).orElse(true))
+                        .toList())
+                .exceptionally(failure -> types);
     }
 
     private CompletionStage<Reply> delete(DeleteRange clear, KeyRange keys) {
@@ -88,13 +105,16 @@ public record BulkRemovals(StoreConnection connection, Duration left) {
 
     /** Reads only the first key of each type. */
     private CompletionStage<Boolean> hasPlainEntry(Namespace namespace, KeyRange range) {
+        return firstKey(namespace, range)
+                .thenCompose(key -> key.filter(CacheKeys::contains)
+                        .map(cached -> hasPlainEntry(namespace, CacheKeys.afterTypeOf(cached)))
+                        .orElseGet(() -> CompletableFuture.completedFuture(key.isPresent())));
+    }
+
+    private CompletionStage<Optional<Key>> firstKey(Namespace namespace, KeyRange range) {
         return connection
                 .read(new BatchOperation.Scan(namespace, range, null, 1, true, false), left)
-                .thenCompose(reply -> {
-                    var keys = ((BatchOutcome.KeyPage) reply.outcome()).keys();
-                    return !keys.isEmpty() && CacheKeys.contains(keys.get(0))
-                            ? hasPlainEntry(namespace, CacheKeys.afterTypeOf(keys.get(0)))
-                            : CompletableFuture.completedFuture(!keys.isEmpty());
-                });
+                .thenApply(reply ->
+                        ((BatchOutcome.KeyPage) reply.outcome()).keys().stream().findFirst());
     }
 }
