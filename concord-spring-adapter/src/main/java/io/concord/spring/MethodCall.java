@@ -134,16 +134,16 @@ final class MethodCall implements MethodInvocation {
 
     /** Marks the beginning of the puts, which a decorator may delay until the caller's commit. */
     void beforePuts(@Nullable Object value) {
-        if (misses != null && Reach.HAS_TRANSACTIONS && isOnCallersThread()) {
+        if (Reach.HAS_TRANSACTIONS && isOnCallersThread() && (misses != null || CachedMethod.hasCachePut(this))) {
             delayed = DelayedPuts.begin(value);
         }
     }
 
     void afterPuts() {
         var begun = delayed;
-        if (begun != null && misses != null && isOnCallersThread()) {
+        if (begun != null && isOnCallersThread()) {
             delayed = null;
-            if (puts < misses.size() || CachedMethod.hasCachePut(this)) {
+            if (misses == null || puts < misses.size() || CachedMethod.hasCachePut(this)) {
                 begun.end(this);
             }
         }

@@ -16,6 +16,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -74,6 +75,19 @@ class ChangedResultsTest {
     }
 
     @Test
+    void a_put_that_a_decorator_delays_is_checked_and_never_throws() {
+        var pages = start(new TransactionAwareCacheManagerProxy(
+                ConcordCacheManager.builder(client.manager()).build()));
+
+        for (var result : List.of(CHANGING, new Object())) {
+            pages.save("old");
+            new TransactionTemplate(new NoResources()).execute(status -> pages.save(result));
+
+            assertThat(cache().get(1)).isNull();
+        }
+    }
+
+    @Test
     void a_put_after_the_commit_removes_the_old_value() {
         var pages = start(
                 ConcordCacheManager.builder(client.manager()).transactionAware().build());
@@ -106,7 +120,7 @@ class ChangedResultsTest {
     }
 
     private Pages start(CacheManager manager) {
-        context.register(CachedMethodsTest.Enabled.class, Pages.class);
+        context.register(CachedMethodsTest.Enabled.class, ConcordCachePostProcessor.class, Pages.class);
         context.registerBean(CacheManager.class, () -> manager);
         context.refresh();
         return context.getBean(Pages.class);
