@@ -6951,6 +6951,11 @@ components:
         revocations: { type: integer, format: int32, minimum: 0 }
         rules: { type: integer, format: int32, minimum: 0, description: Number of rules in the backup; default 0 }
         digest: { type: string, pattern: '^[0-9a-f]{64}$', description: Digest at the end of the backup }
+        withCaches:
+          type: boolean
+          description: |-
+            Whether evictable caches get their entries, which may be old. The default is false. Below format level 4, the default
+            is true, and false is refused.
     Restored:
       type: object
       additionalProperties: false
@@ -6965,7 +6970,11 @@ components:
           format: int32
           minimum: 0
           description: "Number of rules of the backup that do not apply, because the store has rules: all or none"
-        digest: { type: string, pattern: '^[0-9a-f]{64}$', description: Digest of the restored contents }
+        digest: { type: string, pattern: '^[0-9a-f]{64}$', description: Digest of the records that were sent }
+        cachesRestored:
+          type: array
+          items: { type: string }
+          description: Caches that got entries, which may be old. Missing if the node has not applied the restore in time
     RestoreProgress:
       type: object
       additionalProperties: false

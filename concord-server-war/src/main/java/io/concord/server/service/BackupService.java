@@ -1,11 +1,18 @@
 package io.concord.server.service;
 
 import io.concord.core.backup.BackupHeader;
+import io.concord.core.format.FormatLevel;
+import io.concord.core.model.CacheKeys;
+import io.concord.core.model.KeyRange;
+import io.concord.core.state.EntryRange;
 import io.concord.core.state.KeyspaceView;
 import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.StreamSupport;
 
-/** Makes backups on behalf of an administrator. */
+/** Makes backups and supports restores on behalf of an administrator. */
 public final class BackupService {
     private final StoreService store;
     private final Cluster cluster;
@@ -20,6 +27,31 @@ public final class BackupService {
     /** Returns a backup that contains every write acknowledged before the call. */
     public CompletionStage<OnlineBackup> backUp(Caller caller, Deadline deadline) {
         return store.readAsAdministrator(caller, deadline).thenApply(view -> new OnlineBackup(header(view), view));
+    }
+
+    /** Returns whether the cluster's format level lets a restore leave caches empty. */
+    public CompletionStage<Boolean> canLeaveCachesEmpty(WriteContext write) {
+        return store.readAsAdministrator(write.caller(), write.deadline())
+                .thenApply(view -> cluster.status().formatLevel() >= FormatLevel.FOURTH);
+    }
+
+    /** Names the caches that have entries of a restore. Never fails: the result is empty if this node cannot see the restore in time. */
+    public CompletionStage<Optional<List<String>>> restoredCaches(WriteContext write, long revision) {
+        return store.readSince(revision, write.caller(), List.of(), write.deadline())
+                .handle((view, failure) ->
+                        failure == null ? Optional.of(restoredCaches(view, revision)) : Optional.empty());
+    }
+
+    private static List<String> restoredCaches(KeyspaceView view, long revision) {
+        return view.namespaces().stream()
+                .filter(space -> (space.eviction().evictsPlainEntries() ? List.of(KeyRange.ALL) : CacheKeys.RANGES)
+                        .stream().anyMatch(keys -> hasRevision(view.range(space.namespace(), keys), revision)))
+                .map(space -> space.namespace().name())
+                .toList();
+    }
+
+    private static boolean hasRevision(EntryRange entries, long revision) {
+        return StreamSupport.stream(entries.spliterator(), false).anyMatch(entry -> entry.revision() == revision);
     }
 
     private BackupHeader header(KeyspaceView view) {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** A backup on disk, or in a pipe. */
@@ -52,9 +53,17 @@ record BackupFile(InputFile input) {
      * @throws CommandFailure if the file is damaged, truncated or missing
      */
     Contents verify(LongConsumer progress) {
+        return verify(progress, record -> {});
+    }
+
+    /** Like {@link #verify(LongConsumer)}, and passes on the bytes of each record. */
+    Contents verify(LongConsumer progress, Consumer<byte[]> records) {
         var bytes = new AtomicLong();
         try (var in = open(progress.andThen(bytes::set))) {
             var reader = new BackupReader(in);
+            for (byte[] record = reader.next(); record != null; record = reader.next()) {
+                records.accept(record);
+            }
             var totals = reader.totals();
             return new Contents(reader.header(), totals, bytes.get(), reader.level());
         } catch (FormatException e) {

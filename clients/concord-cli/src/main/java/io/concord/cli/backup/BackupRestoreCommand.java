@@ -7,11 +7,13 @@ import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.store.NamespaceOption;
 import io.concord.cli.transfer.ImportOptions;
+import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +31,7 @@ import picocli.CommandLine.Spec;
         name = "restore",
         description = {
             "Restores a backup into a cluster. All entries appear in one step at the end, or none.",
+            "Evictable caches stay empty, because their values may be old.",
             "With --prefix, imports only those entries, and the cluster keeps all others.",
             "With --abort, cancels a running restore, for example one whose client was lost. The cluster keeps "
                     + "its entries."
@@ -48,6 +51,12 @@ final class BackupRestoreCommand extends ChangeCommand {
             names = "--force",
             description = "Restore although the cluster has entries. They are all replaced, so create a backup first.")
     private boolean force;
+
+    @Option(
+            names = "--with-caches",
+            description =
+                    "Restore the entries of evictable caches, too. Values that were evicted since the backup return.")
+    private boolean withCaches;
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Restore only the entries with this prefix.")
     private @Nullable String prefix;
@@ -72,6 +81,9 @@ final class BackupRestoreCommand extends ChangeCommand {
 
     @Override
     public Integer call() {
+        if (withCaches && (prefix != null || target.abort)) {
+            throw usage("--with-caches cannot be used with --prefix or --abort");
+        }
         if (prefix != null) {
             return restorePart(prefix);
         }
@@ -134,8 +146,8 @@ final class BackupRestoreCommand extends ChangeCommand {
         JsonObject restored;
         try (var input = input(file).repeatable();
                 var progress = new Progress(terminal(), "restore", input.size())) {
-            restored =
-                    new RestoreUpload(withLongTimeout(access().access()), new BackupFile(input)).run(force, progress);
+            restored = new RestoreUpload(withLongTimeout(access().access()), new BackupFile(input), withCaches)
+                    .run(force, progress);
         }
         if (restored.getBoolean("historyLeftOut")) {
             terminal()
@@ -147,9 +159,20 @@ final class BackupRestoreCommand extends ChangeCommand {
                     .warn(
                             "the names of authors and the settings for eviction were left out, because the cluster cannot store them yet. To get them, upgrade all members, run 'concord upgrade finish', and restore again");
         }
+        var caches = restored.getJsonArray("cachesRestored").getValuesAs(JsonString::getString);
+        if (!caches.isEmpty()) {
+            terminal()
+                    .warn("these caches have the values of the backup again, which may be old: "
+                            + Escaped.text(String.join(", ", caches))
+                            + ". Clear those that hold copies of other data, such as results of methods");
+        }
         show(restored);
         if (!isJson()) {
             print(aboutRules(restored));
+            if (!restored.getJsonArray("cachesLeftEmpty").isEmpty()) {
+                print(
+                        "Evictable caches were left empty, because their values may be old. --with-caches restores them.");
+            }
         }
         return ExitCodes.OK;
     }

@@ -3,6 +3,8 @@ package io.concord.cli.backup;
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.core.backup.BackupReader;
+import io.concord.core.backup.BackupRecord;
+import io.concord.core.backup.BackupTally;
 import io.concord.core.backup.BackupTotals;
 import io.concord.core.backup.RecordFormat;
 import io.concord.core.format.ByteWriter;
@@ -15,12 +17,16 @@ import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
  * Uploads a backup to a cluster in parts, and retries each part if necessary. All entries appear in one step at the end, or none.
+ *
+ * @param withCaches whether evictable caches get their entries, too
  */
-record RestoreUpload(RemoteCluster cluster, BackupFile file) {
+record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches) {
     private static final String RECORDS = "application/octet-stream";
 
     /**
@@ -30,16 +36,16 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
      * @param force whether to replace the entries of a cluster that is not empty
      */
     JsonObject run(boolean force, LongConsumer progress) {
-        var verified = file.verify(bytes -> {});
+        var caches = new CacheFilter(withCaches);
+        var verified = file.verify(bytes -> {}, record -> caches.learn(RecordFormat.decode(record)));
+        caches.completeFrom(cluster);
         int level = levelFor(verified);
         boolean withHistory = level >= FormatLevel.HISTORY;
         long id = begin(verified, force);
         boolean done = false;
         try {
-            var totals = sendParts(id, level, progress);
-            if (!totals.equals(verified.totals())) {
-                throw file.damaged("the file changed during the restore");
-            }
+            var totals = sendParts(
+                    id, verified, record -> caches.accepts(record) ? record.upTo(level) : Optional.empty(), progress);
             var answer = finish(id, totals);
             var restored = Json.createObjectBuilder()
                     .add("file", file.path().toString())
@@ -52,7 +58,8 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
                     .add("history", withHistory)
                     .add("historyLeftOut", verified.hasHistory() && !withHistory)
                     .add("evictionLeftOut", verified.hasEviction() && level < FormatLevel.CACHES)
-                    .add("digest", answer.getString("digest", ""))
+                    .addAll(caches.json())
+                    .add("digest", verified.totals().digest().toString())
                     .build();
             done = true;
             return restored;
@@ -101,21 +108,25 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
         return number(send(Request.post(Routes.CLUSTER_RESTORE), body), "id");
     }
 
-    private BackupTotals sendParts(long id, int level, LongConsumer progress) throws IOException {
+    /** Sends the selected part of each record, and returns the totals of all that was sent. */
+    private BackupTotals sendParts(
+            long id,
+            BackupFile.Contents verified,
+            Function<BackupRecord, Optional<BackupRecord>> selection,
+            LongConsumer progress)
+            throws IOException {
         try (var in = file.open(progress)) {
             var reader = new BackupReader(in);
             var part = new ByteWriter(RecordFormat.PART_BYTES_TYPICAL);
             long sequence = 0;
+            var sent = BackupTally.NOTHING;
             for (byte[] read = reader.next(); read != null; read = reader.next()) {
-                byte[] record = reader.level() <= level
-                        ? read
-                        : RecordFormat.decode(read)
-                                .upTo(level)
-                                .map(RecordFormat::encode)
-                                .orElse(null);
-                if (record == null) {
+                var selected = selection.apply(RecordFormat.decode(read));
+                if (selected.isEmpty()) {
                     continue;
                 }
+                sent = sent.with(selected.get());
+                byte[] record = RecordFormat.encode(selected.get());
                 if (part.size() > 0 && part.size() + record.length > RecordFormat.PART_BYTES_TYPICAL) {
                     send(id, sequence++, part);
                     part = new ByteWriter(RecordFormat.PART_BYTES_TYPICAL);
@@ -125,7 +136,10 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
             if (part.size() > 0) {
                 send(id, sequence, part);
             }
-            return reader.totals();
+            if (!reader.totals().equals(verified.totals())) {
+                throw file.damaged("the file changed during the restore");
+            }
+            return sent.totals();
         }
     }
 
@@ -141,8 +155,20 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file) {
                 .add("leases", totals.leases())
                 .add("revocations", totals.revocations())
                 .add("rules", totals.rules())
-                .add("digest", totals.digest().toString());
-        return send(Request.post(Routes.CLUSTER_RESTORE + "/" + id + "/finish"), body);
+                .add("digest", totals.digest().toString())
+                .build();
+        var route = Routes.CLUSTER_RESTORE + "/" + id + "/finish";
+        if (withCaches) {
+            try {
+                return send(Request.post(route), Json.createObjectBuilder(body).add("withCaches", true));
+            } catch (CommandFailure e) {
+                // A release before format level 4 refuses this member, and restores caches without it.
+                if (!e.is(ErrorCode.INVALID_REQUEST)) {
+                    throw e;
+                }
+            }
+        }
+        return send(Request.post(route), Json.createObjectBuilder(body));
     }
 
     /** Tries to cancel the restore. If that fails, the cluster cancels it later by itself. */

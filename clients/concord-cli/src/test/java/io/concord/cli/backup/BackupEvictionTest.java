@@ -62,7 +62,7 @@ class BackupEvictionTest {
             }
         });
 
-        assertThat(shell.run("backup", "restore", file(), "--force"))
+        assertThat(shell.run("backup", "restore", file(), "--force", "--with-caches"))
                 .as(shell.err.toString())
                 .isZero();
 

@@ -185,6 +185,7 @@ final class AuditedOperation implements DataOperation.Handler<AuditEvent>, Admin
     public AuditEvent finishRestore(Administration.FinishRestore finish) {
         return named("finish-restore")
                 .with("restore", finish.restoreId())
+                .with("withCaches", finish.withCaches())
                 .with("entries", finish.totals().entries())
                 .with("rules", finish.totals().rules())
                 .with("digest", finish.totals().digest().toString());

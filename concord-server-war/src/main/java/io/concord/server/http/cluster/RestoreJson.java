@@ -11,6 +11,7 @@ import io.concord.server.http.json.JsonMembers;
 import io.concord.server.service.RequestFailure;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.util.Optional;
 import java.util.Set;
 
 /** Requests and responses of restores as JSON objects. */
@@ -24,6 +25,7 @@ final class RestoreJson {
     private static final String REVOCATIONS = "revocations";
     private static final String RULES = "rules";
     private static final String DIGEST = "digest";
+    private static final String WITH_CACHES = "withCaches";
 
     private RestoreJson() {}
 
@@ -37,7 +39,9 @@ final class RestoreJson {
 
     static BackupTotals totals(JsonObject body) {
         JsonMembers.requireKnown(
-                body, "the end of a restore", Set.of(ENTRIES, NAMESPACES, LEASES, REVOCATIONS, RULES, DIGEST));
+                body,
+                "the end of a restore",
+                Set.of(ENTRIES, NAMESPACES, LEASES, REVOCATIONS, RULES, DIGEST, WITH_CACHES));
         try {
             return new BackupTotals(
                     JsonMembers.number(body, ENTRIES),
@@ -50,6 +54,12 @@ final class RestoreJson {
             throw RequestFailure.invalid(
                     "the end of a restore must have the totals of its backup: numbers, and a digest of 64 hexadecimal digits");
         }
+    }
+
+    static Optional<Boolean> withCaches(JsonObject body) {
+        return body.containsKey(WITH_CACHES)
+                ? Optional.of(JsonMembers.bool(body, WITH_CACHES, false))
+                : Optional.empty();
     }
 
     static long number(String name, String text) {

@@ -7,6 +7,7 @@ import io.concord.core.backup.RecordFormat;
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.format.FormatException;
+import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.Routes;
@@ -15,6 +16,7 @@ import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
 import io.concord.server.http.json.JsonBody;
 import io.concord.server.http.requests.BoundedBody;
+import io.concord.server.service.BackupService;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.WriteContext;
@@ -31,6 +33,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -47,9 +51,12 @@ public class RestoreResource extends StoreResource {
 
     private static final String ABOUT = "the restore";
 
+    private final BackupService backups;
+
     @Inject
-    public RestoreResource(StoreService store, NodeConfig config) {
+    public RestoreResource(BackupService backups, StoreService store, NodeConfig config) {
         super(store, config);
+        this.backups = backups;
     }
 
     @GET
@@ -102,13 +109,25 @@ public class RestoreResource extends StoreResource {
     public CompletionStage<Response> finish(@PathParam("id") String id, InputStream body) {
         var write = write();
         long restore = RestoreJson.number("the id of a restore", id);
-        var totals = RestoreJson.totals(JsonBody.read(request, body, JSON_BYTES_MAX));
-        return carryOut(
-                write,
-                new Administration.FinishRestore(restore, totals),
-                ABOUT,
-                (AdministrationOutcome.Restored restored) ->
-                        EntryResponses.json(RestoreJson.restored(restored), restored.revision()));
+        var json = JsonBody.read(request, body, JSON_BYTES_MAX);
+        var totals = RestoreJson.totals(json);
+        var withCaches = RestoreJson.withCaches(json);
+        return backups.canLeaveCachesEmpty(write)
+                .thenCompose(can ->
+                        store.write(write, new Administration.FinishRestore(restore, totals, withCaches.orElse(!can))))
+                .thenCompose(reply -> finished(write, reply));
+    }
+
+    private CompletionStage<Response> finished(WriteContext write, Reply reply) {
+        var caches = reply.outcome() instanceof AdministrationOutcome.Restored
+                ? backups.restoredCaches(write, reply.outcome().revision())
+                : CompletableFuture.completedStage(Optional.<List<String>>empty());
+        return caches.thenApply(known ->
+                responses.answered(reply, write, ABOUT, (AdministrationOutcome.Restored restored) -> {
+                    var body = RestoreJson.restored(restored);
+                    known.ifPresent(names -> body.add("cachesRestored", JSON.createArrayBuilder(names)));
+                    return EntryResponses.json(body, restored.revision());
+                }));
     }
 
     @DELETE

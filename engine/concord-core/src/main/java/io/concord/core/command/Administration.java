@@ -177,8 +177,14 @@ public sealed interface Administration extends Operation {
      * Replaces the contents of the store with the collected records.
      *
      * @param totals of the backup; the collected records must match them exactly
+     * @param withCaches whether evictable caches get their entries, too. False needs format level 4
      */
-    record FinishRestore(long restoreId, BackupTotals totals) implements Administration {
+    record FinishRestore(long restoreId, BackupTotals totals, boolean withCaches) implements Administration {
+        /** Restores all entries. */
+        public FinishRestore(long restoreId, BackupTotals totals) {
+            this(restoreId, totals, true);
+        }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.finishRestore(this);

@@ -18,6 +18,9 @@ public final class CommandLevel {
      * new tag of an existing one, must be listed here with a level from {@link io.concord.core.format.FormatVersions}.
      */
     public static int of(Operation operation) {
+        if (operation instanceof Administration.FinishRestore finish && !finish.withCaches()) {
+            return FormatLevel.FOURTH;
+        }
         if (operation instanceof Administration.RestorePart part) {
             return part.records().stream().mapToInt(BackupRecord::level).reduce(FormatLevel.FIRST, Math::max);
         }

@@ -34,6 +34,7 @@ import java.util.List;
  * 32 finish restore:     i64 restore id, totals of a backup without rules (see {@link BackupTotals})
  * 33 abort restore:      i64 restore id
  * 34 finish with rules:  i64 restore id, totals of a backup with rules
+ * 35 finish, no caches:  i64 restore id, totals with the number of rules, which may be 0
  * 40 put history policy: policy (see {@link HistoryFormat})
  * 41 delete that policy: scope
  * 42 purge history:      name
@@ -49,6 +50,7 @@ public final class OperationFormat {
     private static final int FINISH_RESTORE = 32;
     private static final int ABORT_RESTORE = 33;
     private static final int FINISH_RESTORE_WITH_RULES = 34;
+    private static final int FINISH_RESTORE_WITHOUT_CACHES = 35;
     private static final int REVOKE_TOKENS = 14;
     private static final int LIFT_REVOCATION = 15;
     private static final int PUT_RULE = 18;
@@ -101,6 +103,8 @@ public final class OperationFormat {
             case FINISH_RESTORE -> new Administration.FinishRestore(in.i64(), BackupTotals.readWithoutRules(in));
             case FINISH_RESTORE_WITH_RULES ->
                 new Administration.FinishRestore(in.i64(), BackupTotals.readWithRules(in));
+            case FINISH_RESTORE_WITHOUT_CACHES ->
+                new Administration.FinishRestore(in.i64(), BackupTotals.read(in), false);
             case ABORT_RESTORE -> new Administration.AbortRestore(in.i64());
             case PUT_HISTORY_POLICY -> new Administration.PutHistoryPolicy(HistoryFormat.readPolicy(in));
             case DELETE_HISTORY_POLICY -> new Administration.DeleteHistoryPolicy(HistoryFormat.readScope(in));
@@ -191,6 +195,9 @@ public final class OperationFormat {
         @Override
         public ByteWriter finishRestore(Administration.FinishRestore finish) {
             var totals = finish.totals();
+            if (!finish.withCaches()) {
+                return totals.write(out.u8(FINISH_RESTORE_WITHOUT_CACHES).i64(finish.restoreId()));
+            }
             return totals.hasRules()
                     ? totals.write(out.u8(FINISH_RESTORE_WITH_RULES).i64(finish.restoreId()))
                     : totals.writeWithoutRules(out.u8(FINISH_RESTORE).i64(finish.restoreId()));

@@ -1,10 +1,12 @@
 package io.concord.core.state;
 
 import io.concord.core.access.Rules;
+import io.concord.core.backup.BackupCaches;
 import io.concord.core.backup.BackupTally;
 import io.concord.core.command.Administration;
 import io.concord.core.command.AdministrationOutcome;
 import io.concord.core.command.AdministrationRefusal;
+import io.concord.core.model.EvictionSettings;
 import io.concord.core.model.Limits;
 import io.concord.core.model.TokenSelector;
 import io.concord.core.operation.Outcome;
@@ -107,9 +109,13 @@ final class RestoreApplier {
         if (revocations.size() > Limits.REVOCATIONS_MAX) {
             return new Refusal.QuotaExceeded(draft.revisionBefore(), Refusal.Quota.REVOCATIONS, Limits.REVOCATIONS_MAX);
         }
+        var replaced = draft.contents();
         draft.restore(restore);
         draft.replace(revocations);
         draft.replace(draft.restores().without());
+        if (!finish.withCaches()) {
+            emptyCaches(replaced);
+        }
         removeExpired();
         int rulesLeftOut = restoreRules(restore.rules());
         return new AdministrationOutcome.Restored(
@@ -155,6 +161,20 @@ final class RestoreApplier {
             }
         }
         return Revocations.afterId(lastId, all);
+    }
+
+    private void emptyCaches(Contents replaced) {
+        for (var space : draft.contents().spaces()) {
+            var before = replaced.space(space.getKey());
+            var eviction = BackupCaches.eviction(
+                    space.getValue().eviction(), before == null ? EvictionSettings.NONE : before.eviction());
+            var entries = eviction.evictsPlainEntries()
+                    ? space.getValue().entries()
+                    : space.getValue().cached();
+            if (eviction.isEvictable() && !entries.isEmpty()) {
+                draft.forget(space.getKey(), entries);
+            }
+        }
     }
 
     /** Removes what has expired since the restore began, without events, because no client has ever seen it. */

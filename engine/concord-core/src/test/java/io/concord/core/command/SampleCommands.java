@@ -150,6 +150,9 @@ final class SampleCommands {
         add("restore-part", new Administration.RestorePart(7, 3, withoutRules));
         add("restore-part-rules", new Administration.RestorePart(7, 3, SampleBackup.records()));
         add("finish-restore", new Administration.FinishRestore(7, SampleBackup.totals(withoutRules)));
+        commands.put(
+                "command-v5-finish-restore-without-caches",
+                Samples.write("r-1", NEW_YEAR, new Administration.FinishRestore(7, SampleBackup.totals(), false)));
         add("finish-restore-rules", new Administration.FinishRestore(7, SampleBackup.totals()));
         add("abort-restore", new Administration.AbortRestore(7));
     }
