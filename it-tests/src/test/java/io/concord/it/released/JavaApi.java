@@ -58,6 +58,7 @@ final class JavaApi {
             "io.concord.jcache.near",
             "io.concord.jcache.operation",
             "io.concord.jcache.processor",
+            "io.concord.jcache.result",
             "io.concord.settings",
             "io.concord.spi",
             "io.concord.transport");
