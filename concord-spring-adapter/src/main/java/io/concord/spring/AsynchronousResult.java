@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheErrorHandler;
@@ -19,6 +20,10 @@ final class AsynchronousResult {
 
     private final MethodCall call;
     private final CallerContext context;
+
+    /** A monitor would pin a virtual thread while the method runs. */
+    private final ReentrantLock running = new ReentrantLock();
+
     private final LateChanges lateChanges = new LateChanges();
     private CompletableFuture<?> writes = NO_WRITES;
     private @Nullable CompletableFuture<?> read;
@@ -94,7 +99,16 @@ final class AsynchronousResult {
     }
 
     /** Runs the body only once, even if Spring takes its exception for a failure of the cache and tries again. */
-    synchronized @Nullable Object body() throws Throwable {
+    @Nullable Object body() throws Throwable {
+        running.lock();
+        try {
+            return bodyOnce();
+        } finally {
+            running.unlock();
+        }
+    }
+
+    private @Nullable Object bodyOnce() throws Throwable {
         if (body == null && thrown == null) {
             try {
                 call.snapshots().beforeBody(call.getMethod());
