@@ -195,9 +195,12 @@ final class MethodCall implements MethodInvocation {
     /** Returns the type of the values that Spring stores for this method. */
     Type resultType() {
         var target = getThis();
-        return aspect instanceof CacheAspectSupport && target != null
+        if (target == null) {
+            return getMethod().getGenericReturnType();
+        }
+        return aspect instanceof CacheAspectSupport
                 ? ResultTypes.of(this, target.getClass())
-                : getMethod().getGenericReturnType();
+                : ResultTypes.ofJsr107(getMethod(), target.getClass());
     }
 
     boolean isAsynchronous() {

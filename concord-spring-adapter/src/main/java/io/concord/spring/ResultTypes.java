@@ -19,6 +19,8 @@ final class ResultTypes {
     /** Each hit in memory needs the type, and finding it takes longer than the hit. */
     private static final Map<MethodClassKey, Type> KNOWN = new ConcurrentReferenceHashMap<>();
 
+    private static final Map<MethodClassKey, Type> RETURNED = new ConcurrentReferenceHashMap<>();
+
     /** Ends recursive bounds, such as {@code T extends Comparable<T>}. */
     private static final int DEPTH_MAX = 6;
 
@@ -32,6 +34,13 @@ final class ResultTypes {
             KNOWN.put(key, type);
         }
         return type;
+    }
+
+    /** The annotations of JSR-107 store a result as it is. */
+    static Type ofJsr107(Method method, Class<?> target) {
+        return RETURNED.computeIfAbsent(
+                new MethodClassKey(method, target),
+                key -> returned(method, target).getType());
     }
 
     private static Type find(Method method, Class<?> target, boolean asynchronous) {

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import javax.cache.annotation.CacheResult;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +46,11 @@ class ResultTypesTest {
 
     abstract static class Store<T> {
         abstract T load();
+
+        @CacheResult(cacheName = "parcels")
+        public T ofJsr107(int id) {
+            return load();
+        }
 
         @Cacheable("parcels")
         public List<? extends T> inherited(int id) {
@@ -161,6 +167,7 @@ class ResultTypesTest {
                         List.of(new Parcel<>("7")),
                         PARCEL,
                         depot -> depot.inheritedFlux(1).blockLast()),
+                change(new Parcel<>("7"), PARCEL, depot -> depot.ofJsr107(1)),
                 change(null, 7L, depot -> depot.number(1)),
                 change(7, 7L, depot -> transactions.execute(status -> depot.number(1))),
                 change(new Parcel<>("7"), PARCEL, depot -> depot.sync(1)),
