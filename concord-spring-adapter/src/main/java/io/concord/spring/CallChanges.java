@@ -17,6 +17,7 @@ final class CallChanges {
     private final MethodCall call;
     private final ChangeGroup group = new ChangeGroup();
     private @Nullable Write last;
+    private volatile CompletableFuture<?> underWay = DONE;
 
     /** The caller gets this failure after Spring has named all other changes, so that they are resent, too. */
     private @Nullable RuntimeException outage;
@@ -91,8 +92,14 @@ final class CallChanges {
         return DONE;
     }
 
+    /** Waits for the changes of an asynchronous method that has thrown, because it has no result that could wait. */
+    void await() {
+        underWay.join();
+    }
+
     private CompletionStage<?> delayResult(CompletionStage<?> awaited, Write write) {
         var ended = awaited.handle((done, failure) -> true).toCompletableFuture();
+        underWay = CompletableFuture.allOf(underWay, ended);
         if (write.blocks() && call.isOnCallersThread()) {
             ended.join();
         }

@@ -97,6 +97,11 @@ final class MethodCall implements MethodInvocation {
         Object returned;
         try {
             returned = interceptor.invoke(this);
+        } catch (Throwable e) {
+            if (changes != null) {
+                changes.await();
+            }
+            throw e;
         } finally {
             CURRENT.set(before);
             afterPuts();
