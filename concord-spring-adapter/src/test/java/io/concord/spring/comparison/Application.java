@@ -1,0 +1,77 @@
+package io.concord.spring.comparison;
+
+import io.concord.spring.Container;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.jta.JtaTransactionManager;
+
+/** The instances of a Spring application, with their threads and their transaction manager. */
+final class Application implements AutoCloseable {
+    final Container container = new Container();
+    final JtaTransactionManager transactions = new JtaTransactionManager(container);
+    final ExecutorService caller = thread("caller");
+    final ExecutorService otherCaller = thread("caller");
+    final ExecutorService driver = thread("driver");
+
+    private final ExecutorService async = thread("async");
+    private final List<AnnotationConfigApplicationContext> instances = new ArrayList<>();
+    private final Class<?> bean;
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAsync
+    @EnableTransactionManagement(order = 2)
+    static class Uncached {}
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableCaching(order = 1)
+    static class CacheAroundTransaction {}
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableCaching(order = 3)
+    static class TransactionAroundCache {}
+
+    /** Starts an instance for each cache manager, or one without a cache. Two instances differ in the order of their advices. */
+    Application(Class<?> bean, List<? extends CacheManager> managers) {
+        this.bean = bean;
+        for (int i = 0; i < Math.max(1, managers.size()); i++) {
+            var context = new AnnotationConfigApplicationContext();
+            context.register(Uncached.class);
+            if (!managers.isEmpty()) {
+                CacheManager manager = managers.get(i);
+                context.register(i == 0 ? CacheAroundTransaction.class : TransactionAroundCache.class);
+                context.registerBean(CacheManager.class, () -> manager);
+            }
+            context.registerBean("shop", bean);
+            context.registerBean(JtaTransactionManager.class, () -> transactions);
+            context.registerBean("taskExecutor", Executor.class, () -> async::execute);
+            context.refresh();
+            instances.add(context);
+        }
+    }
+
+    private static ExecutorService thread(String name) {
+        return Executors.newSingleThreadExecutor(task -> new Thread(task, name));
+    }
+
+    @Nullable Object invoke(int instance, Signature method, Object key, Callable<?> body) throws ReflectiveOperationException {
+        return bean.getMethod(method.toString(), Object.class, Callable.class)
+                .invoke(instances.get(instance % instances.size()).getBean("shop"), key, body);
+    }
+
+    @Override
+    public void close() {
+        instances.forEach(AnnotationConfigApplicationContext::close);
+        List.of(caller, otherCaller, driver, async).forEach(ExecutorService::shutdownNow);
+    }
+}

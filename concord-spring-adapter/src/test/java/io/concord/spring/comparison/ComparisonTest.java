@@ -1,0 +1,173 @@
+package io.concord.spring.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.concord.embedded.ConcordTest;
+import io.concord.spring.comparison.Program.Transaction;
+import io.concord.spring.comparison.Run.Seen;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+
+/**
+ * Compares Concord with no cache and with Caffeine. Each difference that this class accepts is a row of "Differences from Caffeine" in
+ * {@code docs/caches/move-caches.md}.
+ */
+@ConcordTest
+@Tag("random")
+@Timeout(600)
+class ComparisonTest {
+    private static final long SEED = Long.getLong("random.seed", 1);
+    private static final int PROGRAMS = Integer.getInteger("comparison.programs", 60);
+
+    /** Caffeine logs each exception of a method. */
+    private static final Logger CAFFEINE_LOG = Logger.getLogger(Caffeine.class.getPackageName());
+
+    private static final List<Expected> EXPECTED = new ArrayList<>();
+    private static Class<?> bean = Object.class;
+
+    private record Expected(int number, Program program, List<Seen> uncached, List<Seen> caffeine) {}
+
+    @BeforeAll
+    static void run_without_a_cache_and_with_caffeine(@TempDir Path folder) throws Exception {
+        CAFFEINE_LOG.setLevel(Level.OFF);
+        bean = Signature.compile(folder);
+        var manager = new CaffeineCacheManager();
+        manager.setCaffeine(Caffeine.newBuilder().executor(Runnable::run));
+        manager.setAsyncCacheMode(true);
+        var random = new Random(SEED);
+        try (var uncached = new Application(bean, List.of());
+                var caffeine = new Application(bean, List.of(manager, manager))) {
+            for (int i = 0; i < PROGRAMS; i++) {
+                var program = Program.of(random, 2 * i + 1);
+                EXPECTED.add(new Expected(
+                        i,
+                        program,
+                        new Run(uncached, program, false).start().get(),
+                        new Run(caffeine, program, true).start().get()));
+            }
+        }
+    }
+
+    static Stream<Mode> modes() {
+        return Stream.of(Mode.values())
+                .filter(mode -> mode.name().matches(System.getProperty("comparison.modes", ".*")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void results_exceptions_and_threads_agree(Mode mode) throws Exception {
+        var differences = new ArrayList<String>();
+
+        try (var concord = new Application(bean, mode.managers())) {
+            for (var expected : EXPECTED) {
+                var actual = new Run(concord, expected.program(), mode.sharesValues())
+                        .start()
+                        .get();
+                IntStream.range(0, actual.size())
+
+                        // A hit in place of an exception lets a transaction commit, so the databases differ from then
+                        // on.
+                        .takeWhile(i -> !isDelayed(mode, actual.get(i))
+                                || actual.get(i).failed()
+                                        == expected.uncached().get(i).failed())
+                        .filter(i -> !isDelayed(mode, actual.get(i)))
+                        .boxed()
+                        .flatMap(i -> Stream.ofNullable(difference(expected, actual, i))
+                                .map(what -> report(what, expected, actual, i)))
+                        .findFirst()
+                        .ifPresent(differences::add);
+            }
+        }
+
+        differences.forEach(difference -> System.out.println(mode + ": " + difference));
+        assertThat(differences.stream().limit(1))
+                .as("the first of %d differences with -Drandom.seed=%d", differences.size(), SEED)
+                .isEmpty();
+    }
+
+    private static @Nullable String difference(Expected expected, List<Seen> all, int index) {
+        var actual = all.get(index);
+        var uncached = expected.uncached().get(index);
+        var caffeine = expected.caffeine().get(index);
+        // Spring itself changes some results, with any cache. But an old value of Caffeine is no excuse.
+        boolean asSpring = !caffeine.thread().equals(Run.HIT) && actual.result().equals(caffeine.result());
+        if (!actual.result().equals(uncached.result()) && !asSpring) {
+            return "another result";
+        }
+        if (actual.thread().equals(Run.HIT)) {
+            return null;
+        }
+        if (!mayChangeThreads(actual)) {
+            if (!actual.thread().equals(uncached.thread())) {
+                return "another thread";
+            }
+            if (actual.thrown() != uncached.thrown() && actual.thrown() != caffeine.thrown()) {
+                return "another way to fail";
+            }
+        }
+        boolean storable = !expected.program().unusualValues()
+                && !expected.program().argument().isUnusual();
+        boolean hit =
+                caffeine.thread().equals(Run.HIT) && caffeine.result().equals(actual.result()) && !actual.failed();
+        return storable && hit && index > 0 && repeats(actual, all.get(index - 1)) ? "no hit" : null;
+    }
+
+    private static boolean isDelayed(Mode mode, Seen seen) {
+        return mode.delaysChanges()
+                && seen.request().transaction() != Transaction.NONE
+                && seen.call().method().caching().reads();
+    }
+
+    private static boolean mayChangeThreads(Seen seen) {
+        var method = seen.call().method();
+        return method.caching().reads()
+                && method.returns().isDeferred()
+                && method.advice() != Signature.Advice.ASYNC
+                && seen.request().transaction() == Transaction.NONE;
+    }
+
+    private static boolean repeats(Seen seen, Seen before) {
+        return seen.request() == before.request()
+                && seen.call().id() == before.call().id()
+                && before.call().method().caching().reads()
+                && !(before.call().careless() && mayChangeThreads(before));
+    }
+
+    private static String report(String what, Expected expected, List<Seen> actual, int index) {
+        var text = new StringBuilder("%s in program %d, key %s%n"
+                .formatted(what, expected.number(), expected.program().argument()));
+        for (var seen : actual.subList(0, index + 1)) {
+            var request = seen.request();
+            text.append("  instance %d, transaction %s, commits %s: %s(%d)%s %.60s%n"
+                    .formatted(
+                            request.instance(),
+                            request.transaction(),
+                            request.commits(),
+                            seen.call().method(),
+                            seen.call().id(),
+                            seen.call().late() ? " late" : "",
+                            seen));
+        }
+        return text
+                + "  no cache: %s%n  Caffeine: %s%n  Concord:  %s%n"
+                        .formatted(
+                                expected.uncached().get(index),
+                                expected.caffeine().get(index),
+                                actual.get(index));
+    }
+}

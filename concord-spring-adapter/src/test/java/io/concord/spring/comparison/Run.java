@@ -1,0 +1,204 @@
+package io.concord.spring.comparison;
+
+import io.concord.spring.Container;
+import io.concord.spring.comparison.Program.Call;
+import io.concord.spring.comparison.Program.Request;
+import io.concord.spring.comparison.Program.Transaction;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionTemplate;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Runs a program in one application, on a database of its own, and notes what each caller sees. */
+final class Run {
+    static final String HIT = "did not run";
+
+    /**
+     * @param result the description of the value or exception
+     * @param thrown whether the call itself threw, and not its future or publisher
+     * @param thread where the method ran, and whether it had a transaction
+     */
+    record Seen(Request request, Call call, String result, boolean thrown, String thread) {
+        boolean failed() {
+            return result.startsWith("failed");
+        }
+
+        @Override
+        public String toString() {
+            return "(" + thread + (thrown ? ", thrown) " : ") ") + result;
+        }
+    }
+
+    private record Uncommitted(Map<Integer, Long> rows, int id, long row) implements Container.Resource {
+        @Override
+        public void commit() {
+            rows.put(id, row);
+        }
+    }
+
+    private final Map<Integer, Long> rows = new ConcurrentHashMap<>();
+    private final List<Seen> seen = new ArrayList<>();
+    private final Application application;
+    private final Container container;
+    private final Program program;
+    private final boolean sharesValues;
+
+    /** @param sharesValues whether callers must leave results unchanged */
+    Run(Application application, Program program, boolean sharesValues) {
+        this.application = application;
+        this.container = application.container;
+        this.program = program;
+        this.sharesValues = sharesValues;
+    }
+
+    CompletableFuture<List<Seen>> start() {
+        return CompletableFuture.runAsync(() -> program.requests().forEach(this::serve), application.caller)
+                .thenApply(done -> seen);
+    }
+
+    private void serve(Request request) {
+        var spring = new TransactionTemplate(application.transactions);
+        Consumer<Call> noting = call -> seen.add(call(request, request.instance(), call));
+        switch (request.transaction()) {
+            case NONE -> request.calls().forEach(noting);
+            case SPRING ->
+                spring.executeWithoutResult(status -> {
+                    request.calls().forEach(noting);
+                    if (!mayCommit(request)) {
+                        status.setRollbackOnly();
+                    }
+                });
+            case CONTAINER, CONTAINER_AROUND_SPRING -> {
+                container.begin();
+                request.calls()
+                        .forEach(
+                                request.transaction() == Transaction.CONTAINER
+                                        ? noting
+                                        : call -> spring.executeWithoutResult(status -> noting.accept(call)));
+                if (mayCommit(request)) {
+                    container.commit();
+                } else {
+                    container.rollback();
+                }
+            }
+        }
+    }
+
+    /** Lets another caller read first. Its result is not compared: with any cache, it may be the old or the new row. */
+    private boolean mayCommit(Request request) {
+        CompletableFuture.runAsync(
+                        () -> call(request, request.instance() + 1, request.meanwhile()), application.otherCaller)
+                .join();
+        return request.commits() && seen.stream().noneMatch(one -> one.request() == request && one.failed());
+    }
+
+    private Seen call(Request request, int instance, Call call) {
+        var thread = new AtomicReference<>(HIT);
+        var returned = new CompletableFuture<Boolean>();
+        var key = program.argument().of(call.id(), call.variant());
+        String result;
+        boolean thrown = true;
+        try {
+            var answer = application.invoke(instance, call.method(), key, () -> {
+                thread.set(Thread.currentThread().getName() + (inTransaction() ? " in a transaction" : ""));
+                if (call.careless() && !sharesValues && call.method().caching().reads()) {
+                    Graphs.spoil(key);
+                }
+                return body(call, returned);
+            });
+            thrown = false;
+            var pending = subscribe(answer);
+            returned.complete(true);
+            var value = pending.get(30, TimeUnit.SECONDS);
+            result = Description.of(value);
+            if (call.careless() && !sharesValues) {
+                Graphs.spoil(value);
+                Graphs.spoil(key);
+            }
+        } catch (InvocationTargetException | ExecutionException e) {
+            result = "failed with " + e.getCause();
+        } catch (ReflectiveOperationException | InterruptedException | TimeoutException e) {
+            throw new AssertionError(call + " of " + request, e);
+        }
+        return new Seen(request, call, result, thrown, String.valueOf(thread.get()));
+    }
+
+    private static CompletableFuture<?> subscribe(@Nullable Object answer) {
+        if (answer instanceof Flux<?> flux) {
+            return flux.collectList().toFuture();
+        }
+        if (answer instanceof Mono<?> mono) {
+            return mono.toFuture();
+        }
+        return answer instanceof CompletionStage<?> stage
+                ? stage.toCompletableFuture()
+                : CompletableFuture.completedFuture(answer);
+    }
+
+    /** The row alone decides between a value, null and three ways to fail. An update that fails changes nothing. */
+    private @Nullable Object body(Call call, CompletableFuture<?> returned) throws IOException {
+        boolean reads = call.method().caching().reads();
+        long row = reads ? select(call.id()) : call.row();
+        int fate = Math.floorMod(row, 20);
+        if (fate == 0) {
+            throw new IOException("row " + row);
+        }
+        if (fate == 1) {
+            throw new IllegalStateException("row " + row);
+        }
+        if (!reads && fate != 2) {
+            update(call.id(), row);
+        }
+        Supplier<Optional<Object>> value = () -> {
+            if (fate == 2) {
+                throw new IllegalArgumentException("row " + row);
+            }
+            return fate < 5 ? Optional.empty() : Optional.of(Graphs.of(row, program.unusualValues()));
+        };
+        Supplier<CompletableFuture<Object>> future = () -> (call.late()
+                        ? returned.thenApplyAsync(done -> value.get(), application.driver)
+                        : CompletableFuture.supplyAsync(value, Runnable::run))
+                .thenApply(found -> found.orElse(null));
+        return switch (call.method().returns()) {
+            case OBJECT, GENERIC -> value.get().orElse(null);
+            case LIST -> new ArrayList<>(value.get().stream().toList());
+            case OPTIONAL -> value.get();
+            case FUTURE, STAGE -> future.get();
+            case MONO -> Mono.fromFuture(future);
+            case FLUX -> Mono.fromFuture(future).flatMapMany(found -> Flux.just(found, row));
+        };
+    }
+
+    private boolean inTransaction() {
+        return container.getTransactionKey() != null;
+    }
+
+    private long select(int id) {
+        return inTransaction() && container.getResource(id) instanceof Uncommitted own
+                ? own.row()
+                : rows.getOrDefault(id, program.firstRow() + id);
+    }
+
+    private void update(int id, long row) {
+        if (inTransaction()) {
+            container.putResource(id, new Uncommitted(rows, id, row));
+        } else {
+            rows.put(id, row);
+        }
+    }
+}
