@@ -15,6 +15,7 @@ final class LateChanges {
     void join(MethodCall call) {
         var transaction = Reach.currentTransaction();
         if (transaction != null) {
+            rolledBack = Transactions.isOuterRollbackOnly();
             var work = call.work();
             transaction.atEnd(this, outcome -> {
                 rolledBack = outcome != Outcome.COMMITTED;
@@ -29,9 +30,6 @@ final class LateChanges {
     /** Returns whether a value must not be stored, because its transaction cannot commit and would not remove it. */
     static boolean isUncommitted(@Nullable MethodCall call) {
         return (call != null && call.isAsynchronous() && call.asynchronous().lateChanges().rolledBack)
-                || (Reach.HAS_TRANSACTIONS
-                        && Transactions.HAS_JTA
-                        && !Transactions.isManagedBySpring()
-                        && JtaTransactions.isRollbackOnly());
+                || (Reach.HAS_TRANSACTIONS && Transactions.isOuterRollbackOnly());
     }
 }

@@ -40,7 +40,9 @@ final class Transactions implements TransactionSynchronization {
     /** Returns the transaction of this thread; null if it has none, or if its work is running. */
     static @Nullable CacheTransaction current() {
         if (!isManagedBySpring()) {
-            return outer();
+            var outer = outer();
+            // It is too late to join such a transaction, but its methods must stay on this thread.
+            return outer == null && isOuterRollbackOnly() ? new CacheTransaction() : outer;
         }
         var current = CURRENT.get();
         if (current == null || current.ended) {
@@ -56,6 +58,11 @@ final class Transactions implements TransactionSynchronization {
     /** Returns false between Spring's transactional methods, even if the thread has a JTA transaction. */
     static boolean isManagedBySpring() {
         return TransactionSynchronizationManager.isSynchronizationActive();
+    }
+
+    /** Returns whether the thread is outside of Spring's methods, in a JTA transaction that cannot commit. */
+    static boolean isOuterRollbackOnly() {
+        return HAS_JTA && !isManagedBySpring() && JtaTransactions.isRollbackOnly();
     }
 
     private static @Nullable CacheTransaction outer() {
