@@ -92,7 +92,7 @@ public final class HitRateBenchmark {
 
         @Override
         public boolean test(int key) {
-            var at = new EntryName(CACHE, new Key("i:" + key));
+            var at = new EntryName(CACHE, new Key(Integer.toString(key)));
             boolean isHit = keyspace.view().get(at).isPresent();
             use.read(at, isHit);
             if (!isHit) {

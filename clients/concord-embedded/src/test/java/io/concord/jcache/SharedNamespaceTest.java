@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.client.Concord;
 import io.concord.client.Tags;
+import io.concord.core.model.Evictable;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
@@ -13,12 +14,12 @@ import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
-import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.RefusedException;
 import io.concord.settings.NearSettings;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,6 +53,7 @@ class SharedNamespaceTest {
 
     @AfterEach
     void close() {
+        limit("default", Evictable.UNSET, 0);
         shared.close();
         concord.close();
     }
@@ -101,12 +103,46 @@ class SharedNamespaceTest {
     }
 
     @Test
-    void the_limit_of_a_cache_neither_counts_nor_refuses_plain_entries() {
-        var cache = open(shared.manager(), "stock");
-        cache.useForResults(Eviction.UNSET.withEvictable(false).withMaxEntries(2), false);
+    void evicting_a_tag_reaches_any_key_of_an_evictable_cache() {
+        limit("pages", Evictable.YES, 2);
+        concord.namespace("pages").put("/home", "cached", Tags.of("site"));
+
+        assertThat(shared.manager().unwrap(ConcordCaches.class).evictTag("site"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void destroying_a_cache_spares_a_first_plain_entry_that_arrives_meanwhile() {
+        var cache = open(shared.manager(), "carts");
+        cache.put("tea", 1);
+        var manager = manager((store, change) -> {
+            return CompletableFuture.runAsync(() -> concord.namespace("carts").put("owner", "alice"))
+                    .thenCompose(written -> store.write(change));
+        });
+
+        manager.destroyCache("carts");
+
+        assertThat(concord.namespace("carts").get("owner")).isPresent();
+        assertThat(cache.containsKey("tea")).isFalse();
+    }
+
+    @Test
+    void the_limit_of_a_cache_with_its_own_namespace_counts_any_key() {
+        limit("stock", Evictable.NO, 2);
+        var stock = concord.namespace("stock");
+        stock.put("tea", "1");
+        stock.put("rice", "2");
+
+        assertThatThrownBy(() -> stock.put("salt", "3")).hasMessageContaining("2");
+    }
+
+    @Test
+    void the_limit_of_the_default_cache_neither_counts_nor_refuses_plain_entries() {
+        limit("default", Evictable.NO, 2);
+        var cache = open(shared.manager(), "default");
         cache.put("tea", 1);
 
-        PLAIN_KEYS.forEach(key -> concord.namespace("stock").put(key, "kept"));
+        PLAIN_KEYS.forEach(key -> concord.entries().put(key, "kept"));
         cache.put("rice", 2);
 
         assertThatThrownBy(() -> cache.put("salt", 3)).isInstanceOf(RefusedException.class);
@@ -117,10 +153,30 @@ class SharedNamespaceTest {
     }
 
     private CacheManager managerBelowLevel4() {
-        return shared.manager(SharedStore.environment(new BelowLevel4(shared.connect()), NearSettings.STANDARD));
+        return manager((store, change) -> change.cachedOnly()
+                ? CompletableFuture.failedFuture(new RefusedException("upgrade-unfinished", "needs format level 4"))
+                : store.write(change));
     }
 
-    private record BelowLevel4(StoreConnection store) implements StoreConnection {
+    private CacheManager manager(Writes writes) {
+        return shared.manager(
+                SharedStore.environment(new Intercepted(shared.connect(), writes), NearSettings.STANDARD));
+    }
+
+    private void limit(String name, Evictable evictable, long entries) {
+        try (var store = shared.connect()) {
+            store.write(new DataOperation.OpenCache(
+                            new Namespace(name), evictable, Optional.of(entries), Optional.empty()))
+                    .toCompletableFuture()
+                    .join();
+        }
+    }
+
+    private interface Writes {
+        CompletionStage<Reply> send(StoreConnection store, DataOperation.Change change);
+    }
+
+    private record Intercepted(StoreConnection store, Writes writes) implements StoreConnection {
         @Override
         public CompletionStage<Reply> read(BatchOperation.Read read) {
             return store.read(read);
@@ -128,9 +184,7 @@ class SharedNamespaceTest {
 
         @Override
         public CompletionStage<Reply> write(DataOperation.Change change) {
-            return change.cachedOnly()
-                    ? CompletableFuture.failedFuture(new RefusedException("upgrade-unfinished", "needs format level 4"))
-                    : store.write(change);
+            return writes.send(store, change);
         }
 
         @Override

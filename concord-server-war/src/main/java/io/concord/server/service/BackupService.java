@@ -44,7 +44,9 @@ public final class BackupService {
 
     private static List<String> restoredCaches(KeyspaceView view, long revision) {
         return view.namespaces().stream()
-                .filter(space -> (space.eviction().evictsPlainEntries() ? List.of(KeyRange.ALL) : CacheKeys.RANGES)
+                .filter(space -> (space.eviction().restoreDropsPlainEntries()
+                                ? List.of(KeyRange.ALL)
+                                : CacheKeys.RANGES)
                         .stream().anyMatch(keys -> hasRevision(view.range(space.namespace(), keys), revision)))
                 .map(space -> space.namespace().name())
                 .toList();

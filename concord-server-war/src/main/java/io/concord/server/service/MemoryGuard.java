@@ -82,14 +82,14 @@ public final class MemoryGuard {
                 view.past().bytes());
     }
 
-    /** Returns whether an operation can grow evictable entries only. */
+    /** Returns whether an operation can grow evictable namespaces only. */
     private static boolean fillsCache(Operation operation, KeyspaceView view) {
         if (operation instanceof Transaction transaction) {
             return transaction.steps().filter(Operation::grows).allMatch(step -> fillsCache(step, view));
         }
         return operation instanceof DataOperation.OnEntry one
                 && view.namespace(one.at().namespace())
-                        .filter(space -> space.eviction().evicts(one.at().key()))
+                        .filter(NamespaceSummary::isEvictable)
                         .isPresent();
     }
 

@@ -64,14 +64,15 @@ final class CacheFilter {
             current = space.namespace();
         } else if (record instanceof BackupRecord.Kept kept) {
             var name = kept.change().name();
-            return withCaches || !eviction(name.namespace()).evicts(name.key());
+            return withCaches || !eviction(name.namespace()).restoreDrops(name.key());
         } else if (record instanceof BackupRecord.Stored stored) {
-            boolean isEvictable = eviction(current).evicts(stored.entry().key());
+            boolean isEvictable = eviction(current).restoreDrops(stored.entry().key());
             if (isEvictable && !withCaches) {
                 leftOut.add(current.name());
                 return false;
             }
-            if (isEvictable || CacheKeys.contains(stored.entry().key())) {
+            if (eviction(current).isEvictable()
+                    || CacheKeys.contains(stored.entry().key())) {
                 restored.add(current.name());
             }
         }

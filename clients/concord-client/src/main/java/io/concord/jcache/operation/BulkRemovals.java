@@ -40,7 +40,16 @@ public record BulkRemovals(StoreConnection connection, Duration left) {
         return isShared(namespace)
                 .thenCompose(shared -> shared
                         ? clear(DeleteRange.ofCache(namespace, KeyRange.ALL, false))
-                        : connection.write(new DataOperation.DestroyNamespace(namespace), left));
+                        : destroyUnlessShared(namespace));
+    }
+
+    /** From format level 4 on, the cluster spares a plain entry that was written since the check. */
+    private CompletionStage<Reply> destroyUnlessShared(Namespace namespace) {
+        return connection
+                .write(new DataOperation.DestroyNamespace(namespace, true), left)
+                .exceptionallyCompose(failure -> OpeningRequest.isTooOld(failure)
+                        ? connection.write(new DataOperation.DestroyNamespace(namespace), left)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Takes one commit. Below format level 4, a shared namespace takes one for each type of key. */

@@ -3,9 +3,9 @@ package io.concord.server.service.cache;
 import io.concord.core.command.Command;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.state.EntryRange;
-import io.concord.core.state.EvictablePart;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class EvictionPolicy {
         }
 
         /** Returns how many entries of average size the next command removes. */
-        int victimsIn(EvictablePart cache) {
+        int victimsIn(NamespaceSummary cache) {
             double part = Math.max((double) bytes / cache.bytes(), (double) memoryBytes / cache.memoryBytes());
             return (int) Math.min(Command.Evict.KEYS_MAX, Math.max(entries, (long) Math.ceil(part * cache.entries())));
         }
@@ -75,7 +75,8 @@ public final class EvictionPolicy {
      * @param nowMillis since the epoch
      */
     public List<Command.Evict> choose(KeyspaceView view, long limitBytes, long nowMillis) {
-        var caches = EvictablePart.allOf(view);
+        var caches =
+                view.namespaces().stream().filter(NamespaceSummary::isEvictable).toList();
         long shareBytes = share(caches, MemoryShares.of(view, limitBytes).cachesMax());
         var commands = new ArrayList<Command.Evict>();
         var stillRecalled = new HashMap<Namespace, List<Key>>();
@@ -106,9 +107,11 @@ public final class EvictionPolicy {
     }
 
     /** Returns the memory that each cache may use, so that all fit and small ones stay whole; 0 if all fit as they are. */
-    private static long share(List<EvictablePart> caches, long totalBytes) {
-        var sizes =
-                caches.stream().mapToLong(EvictablePart::memoryBytes).sorted().toArray();
+    private static long share(List<NamespaceSummary> caches, long totalBytes) {
+        var sizes = caches.stream()
+                .mapToLong(NamespaceSummary::memoryBytes)
+                .sorted()
+                .toArray();
         long left = totalBytes;
         for (int i = 0; i < sizes.length; i++) {
             long share = left / (sizes.length - i);
@@ -124,14 +127,15 @@ public final class EvictionPolicy {
         return limit > 0 && size > limit ? size - limit + limit / SPARE_DIVISOR : 0;
     }
 
-    private List<Key> victims(KeyspaceView view, EvictablePart cache, Excess excess) {
+    private List<Key> victims(KeyspaceView view, NamespaceSummary cache, Excess excess) {
         int count = excess.victimsIn(cache);
         var popularity = use.popularity(cache.namespace());
         var name = cache.namespace();
         var earlier = recalled.getOrDefault(name, List.of());
         // A dead client must not stop the eviction, so only one recall is open at a time.
         boolean mayRecall = earlier.stream().noneMatch(key -> view.loans().isRecalled(name, key));
-        var sampled = sample(cache.range(), Math.max(SAMPLES_MIN, count * SAMPLES_PER_VICTIM))
+        var sampled = sample(
+                        view.range(cache.namespace(), KeyRange.ALL), Math.max(SAMPLES_MIN, count * SAMPLES_PER_VICTIM))
                 .filter(entry -> mayRecall || !view.loans().isLent(name, entry.key()))
                 .map(entry -> new Candidate(entry, popularity.of(entry.key())))
                 .sorted(Candidate.WORST_FIRST)

@@ -37,15 +37,15 @@ class EvictionPolicyTest {
     void entries_that_were_read_on_another_member_survive_a_scan_of_twenty_times_the_cache(int size) {
         var pages = open("pages", size, 0);
         var follower = new CacheUse(keyspace::view);
-        put(pages, "s:popular", size / 2);
+        put(pages, "popular", size / 2);
         IntStream.range(0, 2 * size)
-                .forEach(i -> follower.read(new EntryName(pages, new Key("s:popular" + i % (size / 2))), true));
+                .forEach(i -> follower.read(new EntryName(pages, new Key("popular" + i % (size / 2))), true));
         follower.takeReports().forEach(use::received);
 
-        put(pages, "s:scanned", 20 * size);
+        put(pages, "scanned", 20 * size);
 
         assertThat(keyspace.view()
-                        .range(pages, new KeyRange("s:popular", null, null))
+                        .range(pages, new KeyRange("popular", null, null))
                         .count())
                 .isGreaterThanOrEqualTo(size * 9L / 20);
         assertThat(summary(pages).entries()).isLessThanOrEqualTo(size);
@@ -56,7 +56,7 @@ class EvictionPolicyTest {
     void a_cache_shrinks_to_its_limit_of_bytes() {
         var pages = open("pages", 0, 10_000);
 
-        put(pages, "s:", 500);
+        put(pages, "k", 500);
 
         assertThat(summary(pages).bytes()).isBetween(9_500L, 10_000L);
     }
@@ -66,38 +66,14 @@ class EvictionPolicyTest {
         limitBytes = 200_000;
         var small = open("small", 0, 0);
         var large = open("large", 0, 0);
-        put(small, "s:", 20);
-        put(Namespace.DEFAULT, "s:", 200);
+        put(small, "k", 20);
+        put(Namespace.DEFAULT, "k", 200);
 
-        put(large, "s:", 1_000);
+        put(large, "k", 1_000);
 
         assertThat(summary(small).entries()).isEqualTo(20);
         assertThat(summary(Namespace.DEFAULT).entries()).isEqualTo(200);
         assertThat(keyspace.view().memoryBytes()).isBetween(125_000L, 140_000L);
-    }
-
-    @Test
-    void plain_entries_are_neither_evicted_nor_counted() {
-        var pages = open("pages", 10, 0);
-        put(pages, "orders/", 100);
-        assertThat(keyspace.view().evictableBytes()).isZero();
-
-        put(pages, "i:", 50);
-        put(pages, "s:", 50);
-
-        assertThat(keyspace.view().range(pages, KeyRange.prefix("orders/")).count())
-                .isEqualTo(100);
-        assertThat(summary(pages).entries()).isEqualTo(110);
-    }
-
-    @Test
-    void an_operator_can_make_plain_entries_evictable() {
-        var pages = open("pages", 10, 0);
-        write(new DataOperation.CreateNamespace(pages, Optional.empty(), false, Optional.of(Evictable.YES)));
-
-        put(pages, "orders/", 100);
-
-        assertThat(summary(pages).entries()).isEqualTo(10);
     }
 
     private NamespaceSummary summary(Namespace namespace) {

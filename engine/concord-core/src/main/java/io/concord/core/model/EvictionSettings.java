@@ -26,13 +26,13 @@ public record EvictionSettings(Evictable byOperator, Evictable byApplication, lo
         return evictable() == Evictable.YES;
     }
 
-    /** An application decides only about the entries of its cache, see {@link CacheKeys}. */
-    public boolean evictsPlainEntries() {
+    /** A restore drops entries without {@link CacheKeys} only if the operator has made them evictable. */
+    public boolean restoreDropsPlainEntries() {
         return byOperator == Evictable.YES;
     }
 
-    public boolean evicts(Key key) {
-        return evictsPlainEntries() || (isEvictable() && CacheKeys.contains(key));
+    public boolean restoreDrops(Key key) {
+        return restoreDropsPlainEntries() || (isEvictable() && CacheKeys.contains(key));
     }
 
     public EvictionSettings withOperator(Evictable statement) {

@@ -47,6 +47,7 @@ import java.util.function.ToIntFunction;
  * 27   32   hold:               see {@link LoanFormat}
  * 36   36   clear cache:        string namespace, bool quiet
  * 37   37   evict tag:          as delete tagged
+ * 38   38   destroy cache:      string namespace
  *      19   get and touch:      name, expiry
  * </pre>
  */
@@ -77,6 +78,7 @@ public final class DataFormat {
         HOLD(27, 32),
         CLEAR_CACHE(36, 36),
         EVICT_TAG(37, 37),
+        DESTROY_CACHE(38, 38),
         GET_AND_TOUCH(NONE, 19);
 
         private static final List<Type> ALL = List.of(values());
@@ -165,7 +167,8 @@ public final class DataFormat {
                 yield new DataOperation.Fill(readPut(in, in.bool()), stamp);
             }
             case HOLD -> LoanFormat.readHold(in);
-            case DESTROY_NAMESPACE -> new DataOperation.DestroyNamespace(new Namespace(in.string()));
+            case DESTROY_NAMESPACE, DESTROY_CACHE ->
+                new DataOperation.DestroyNamespace(new Namespace(in.string()), type == Type.DESTROY_CACHE);
             case GRANT_LEASE -> new DataOperation.GrantLease(in.i64());
             case KEEP_LEASE -> new DataOperation.KeepLease(in.i64());
             case REVOKE_LEASE -> new DataOperation.RevokeLease(in.i64());
@@ -325,7 +328,8 @@ public final class DataFormat {
 
         @Override
         public ByteWriter destroyNamespace(DataOperation.DestroyNamespace destroy) {
-            return head.apply(Type.DESTROY_NAMESPACE).string(destroy.namespace().name());
+            return head.apply(destroy.cachedOnly() ? Type.DESTROY_CACHE : Type.DESTROY_NAMESPACE)
+                    .string(destroy.namespace().name());
         }
 
         @Override

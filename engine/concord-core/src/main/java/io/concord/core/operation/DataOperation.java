@@ -303,8 +303,16 @@ public sealed interface DataOperation extends Operation
         }
     }
 
-    /** Removes a namespace with its entries. The default namespace cannot be removed. */
-    record DestroyNamespace(Namespace namespace) implements Change, OnNamespace {
+    /**
+     * Removes a namespace with its entries. The default namespace cannot be removed.
+     *
+     * @param cachedOnly whether plain entries stay, and their namespace with them
+     */
+    record DestroyNamespace(Namespace namespace, boolean cachedOnly) implements Change, OnNamespace {
+        public DestroyNamespace(Namespace namespace) {
+            this(namespace, false);
+        }
+
         public DestroyNamespace {
             if (namespace.equals(Namespace.DEFAULT)) {
                 throw new InvalidValueException("the default namespace cannot be destroyed; clear it instead");

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * All namespaces with the number and total size of their entries. Immutable. The default namespace always exists.
  *
  * @param tagCount the number of tags of all entries; a tag counts once for each entry that has it
- * @param evictableBytes approximate memory of the evictable entries
+ * @param evictableBytes approximate memory of the evictable namespaces
  */
 record Contents(
         PersistentMap<Namespace, Space> spaces, long entryCount, long tagCount, long bytes, long evictableBytes) {
@@ -54,7 +54,7 @@ record Contents(
     }
 
     private static long evictableOf(@Nullable Space space) {
-        return space == null ? 0 : space.evictableSize().memoryBytes();
+        return space != null && space.isEvictable() ? space.memoryBytes() : 0;
     }
 
     private static long sizeOf(@Nullable Space space) {

@@ -165,7 +165,9 @@ final class DraftEntries {
 
     /** Returns the number of deleted entries. */
     long deleteTagged(Namespace namespace, DataOperation.DeleteTagged delete) {
-        Predicate<Entry> isSpared = entry -> delete.cachedOnly() && !CacheKeys.contains(entry.key());
+        // A client of the batch format may cache under any key.
+        boolean sparesPlain = delete.cachedOnly() && !space(namespace).isEvictable();
+        Predicate<Entry> isSpared = entry -> sparesPlain && !CacheKeys.contains(entry.key());
         var removed = space(namespace).tagged(delete.tag()).removeIf(isSpared);
         // A load of one of these keys may give its entry other tags.
         invalidations = invalidations.ofKeys(namespace, removed);

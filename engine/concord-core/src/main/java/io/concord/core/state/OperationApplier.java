@@ -5,6 +5,7 @@ import io.concord.core.command.Edit;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.EvictionSettings;
+import io.concord.core.model.KeyRange;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
@@ -118,6 +119,11 @@ final class OperationApplier extends StepApplier {
     @Override
     public Outcome destroyNamespace(DataOperation.DestroyNamespace destroy) {
         boolean existed = draft.contents().space(destroy.namespace()) != null;
+        if (existed
+                && destroy.cachedOnly()
+                && draft.entries().space(destroy.namespace()).sizes().plain().entries() > 0) {
+            return deleteRange(DataOperation.DeleteRange.ofCache(destroy.namespace(), KeyRange.ALL, false));
+        }
         long count = existed ? draft.entries().destroy(destroy.namespace()) : 0;
         return new DataOutcome.NamespaceDestroyed(draft.revision(), existed, count);
     }

@@ -168,7 +168,7 @@ final class RestoreApplier {
             var before = replaced.space(space.getKey());
             var eviction = BackupCaches.eviction(
                     space.getValue().eviction(), before == null ? EvictionSettings.NONE : before.eviction());
-            var entries = eviction.evictsPlainEntries()
+            var entries = eviction.restoreDropsPlainEntries()
                     ? space.getValue().entries()
                     : space.getValue().cached();
             if (eviction.isEvictable() && !entries.isEmpty()) {

@@ -95,13 +95,6 @@ final class Space {
         return sizes;
     }
 
-    Size evictableSize() {
-        if (!isEvictable()) {
-            return Size.ZERO;
-        }
-        return eviction().evictsPlainEntries() ? sizes.all() : sizes.cached();
-    }
-
     Space with(NamespaceSettings others) {
         return new Space(new Head(others, eviction(), evictions()), entries, indexes, sizes);
     }

@@ -236,23 +236,19 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
     /**
      * Returns the refusal of a write that would exceed a limit of the namespace, or null. An entry may always shrink, even if the
      * namespace is above its limit. An evictable namespace takes every entry that fits alone: the leader then makes room.
-     * From level 4 on, the limits of an application neither count nor refuse plain entries.
+     * From level 4 on, the limits of an application neither count nor refuse plain entries of the default namespace.
      */
     static @Nullable Refusal quotaRefusal(Draft draft, EntryName at, Value value, Tags tags) {
         var space = draft.entries().space(at.namespace());
         boolean separates = draft.entries().formatLevel() >= FormatLevel.FOURTH
-                && !space.eviction().evictsPlainEntries();
-        boolean isPlain = separates && !CacheKeys.contains(at.key());
-        var settings = isPlain ? space.settings() : space.settingsInForce();
-        if (!isPlain
-                && space.isEvictable()
+                && at.namespace().equals(Namespace.DEFAULT);
+        var settings = separates && !CacheKeys.contains(at.key()) ? space.settings() : space.settingsInForce();
+        if (space.isEvictable()
                 && (settings.bytesMax() == 0 || Space.bytesOf(at.key(), value, tags) <= settings.bytesMax())) {
             return null;
         }
         var previous = draft.entries().get(at);
-        var forOperator = isPlain && space.isEvictable()
-                ? space.sizes().plain()
-                : space.sizes().all();
+        var forOperator = space.sizes().all();
         var forApplication = separates ? space.sizes().cached() : space.sizes().all();
         long entries = (space.settings().entriesMax() > 0 ? forOperator : forApplication).entries();
         long bytes = (space.settings().bytesMax() > 0 ? forOperator : forApplication).bytes();

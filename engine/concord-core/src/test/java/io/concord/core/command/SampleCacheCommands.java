@@ -57,6 +57,7 @@ public final class SampleCacheCommands {
                 new DataOperation.OpenCache(PRICES, Evictable.IF_EMPTY, Optional.of(100L), Optional.empty()));
         changes.put("clear-cache", DataOperation.DeleteRange.ofCache(PRICES, KeyRange.ALL, true));
         changes.put("evict-tag", new DataOperation.DeleteTagged(new Tag("drinks"), Optional.empty(), false, true));
+        changes.put("destroy-cache", new DataOperation.DestroyNamespace(PRICES, true));
         changes.put("fill", new DataOperation.Fill(put, 12));
         changes.put(
                 "hold",

@@ -205,7 +205,9 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
         long count = state.delete(
                 name -> (only.isEmpty() || only.get().equals(name.namespace()))
                         && state.entry(name).tags().ascending().contains(deleteTagged.tag())
-                        && (!deleteTagged.cachedOnly() || NaiveState.isCached(name)),
+                        && (!deleteTagged.cachedOnly()
+                                || state.isEvictable(name.namespace())
+                                || NaiveState.isCached(name)),
                 deleteTagged.quiet());
         return new DataOutcome.RangeDeleted(state.revisionByNow(), count);
     }

@@ -137,9 +137,7 @@ final class NaiveState {
     }
 
     long evictableBytes() {
-        return named(name -> eviction(name.namespace()).byOperator() == Evictable.YES
-                        || (isEvictable(name.namespace()) && isCached(name)))
-                .stream()
+        return named(name -> isEvictable(name.namespace())).stream()
                 .mapToLong(name ->
                         bytes(entry(name)) + 400 + 200L * entry(name).tags().size())
                 .sum();
