@@ -6,9 +6,12 @@ import io.concord.embedded.ConcordTest;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.Time;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.cache.interceptor.SimpleKey;
 
 @ConcordTest
-@SuppressWarnings("serial")
+@SuppressWarnings({"serial", "JavaUtilDate"})
 class EqualKeysTest {
     private static final List<UnaryOperator<Object>> NESTINGS = List.of(
             key -> key,
@@ -153,6 +157,24 @@ class EqualKeysTest {
         }
     }
 
+    abstract static class Id implements Serializable {
+        long number = 7;
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Id id && number == id.number;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(number);
+        }
+    }
+
+    static class BuyerId extends Id {}
+
+    static class SellerId extends Id {}
+
     private static ConcordCacheManager manager() {
         var properties = new Properties();
         properties.setProperty("concord.client.serial-filter", "io.concord.spring.*");
@@ -176,6 +198,10 @@ class EqualKeysTest {
                 List.of(new Lenient(new Holder("alice")), new Lenient(new Holder("Alice"))),
                 List.of(new Lenient(new BigDecimal("1")), new Lenient(new BigDecimal("1.00"))),
                 List.of(new Lenient(List.of(1, 2)), new Lenient(List.of(2, 1))),
+                List.of(new BuyerId(), new SellerId()),
+                List.of(new Date(0), new java.sql.Date(0)),
+                List.of(new Exact(new Date(0)), new Exact(new Time(0))),
+                List.of(List.of(new Date(0), new Time(1)), List.of(new Date(0), new Date(1))),
                 List.of(new Exact("alice"), new Special("alice")));
         for (var pair : pairs) {
             for (var nesting : NESTINGS) {
@@ -240,5 +266,29 @@ class EqualKeysTest {
         }
 
         assertThat(cache.get(new Exact("alice"))).isNull();
+    }
+
+    @Test
+    void dates_stay_cached_until_an_equal_date_is_put() {
+        for (var date : List.of(new java.sql.Date(0), new Timestamp(0))) {
+            cache.put(date, "old");
+            assertThat(cache.get(date, String.class)).isEqualTo("old");
+
+            cache.put(new Date(0), "new");
+
+            assertThat(cache.get(date)).isNull();
+            assertThat(cache.get(new Date(0), String.class)).isEqualTo("new");
+        }
+    }
+
+    @Test
+    void a_sorted_set_or_map_that_ignores_case_is_not_cached() {
+        var map = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
+        map.put("alice", 1);
+        for (var key : List.of(map, map.keySet())) {
+            cache.put(key, "admin");
+
+            assertThat(cache.get(key)).isNull();
+        }
     }
 }

@@ -5,9 +5,11 @@ import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,15 +43,29 @@ final class KeyEquality {
 
     /** @throws UnsupportedKeyException if the search finds such a key */
     void requireOneText(Object key) throws ReflectiveOperationException {
-        search(key, null, 0);
+        if (CheckedOutput.isLeaf(key)) {
+            return;
+        }
+        var dates = new HashSet<Class<?>>();
+        search(key, null, 0, dates);
+        if (dates.size() > 1) {
+            throw refusal(key, "it mixes java.util.Date, java.sql.Date or java.sql.Time");
+        }
     }
 
-    private void search(@Nullable Object value, @Nullable Place outer, int depth) throws ReflectiveOperationException {
+    private void search(@Nullable Object value, @Nullable Place outer, int depth, Set<Class<?>> dates)
+            throws ReflectiveOperationException {
+        if (value != null && EqualDates.isOne(value)) {
+            dates.add(value.getClass());
+        }
         if (value == null || CheckedOutput.isLeaf(value)) {
             return;
         }
         if (depth > DEPTH_MAX) {
             throw refusal(value, "it is nested too deeply");
+        }
+        if (variants.areConfusedBy(value)) {
+            throw refusal(value, "its comparator takes different elements for the same");
         }
         var container = KeyParts.ofContainer(value);
         if (container != null) {
@@ -58,15 +74,16 @@ final class KeyEquality {
                 var place = outer != null && i < 2 ? outer.inside(container, i) : null;
                 var element = container.values().get(i);
                 if (place == null || isCompared(element, Object.class, place, "an element")) {
-                    search(element, place, depth + 1);
+                    search(element, place, depth + 1, dates);
                 }
             }
         } else if (!isOfJdk(value.getClass())) {
-            searchFields(value, outer, depth);
+            searchFields(value, outer, depth, dates);
         }
     }
 
-    private void searchFields(Object value, @Nullable Place outer, int depth) throws ReflectiveOperationException {
+    private void searchFields(Object value, @Nullable Place outer, int depth, Set<Class<?>> dates)
+            throws ReflectiveOperationException {
         var type = value.getClass();
         var hasEquals = ObjectShape.hasEquals(type);
         if (!hasEquals && outer == null) {
@@ -77,6 +94,10 @@ final class KeyEquality {
         int hash = isOwner ? value.hashCode() : 0;
         if (ofSuperclass(value) != null) {
             throw refusal(value, "it equals an object of its superclass");
+        }
+        var sibling = Siblings.copyOf(value);
+        if (sibling != null && areEqual(value, () -> sibling)) {
+            throw refusal(value, "it equals objects of other subclasses of its superclass");
         }
         var parts = parts(value);
         var place = outer != null && areEqual(outer.owner(), () -> outer.with().apply(parts.copy())) ? outer : null;
@@ -94,7 +115,7 @@ final class KeyEquality {
                 if (isOwner && value instanceof Serializable && isStoredHash(field, part, hash) && holdsEnum(parts)) {
                     throw refusal(value, "its field " + field.getName() + " has another value in each JVM");
                 }
-                search(part, inner, depth + 1);
+                search(part, inner, depth + 1, dates);
             }
         }
     }
@@ -145,7 +166,7 @@ final class KeyEquality {
         try {
             var other = maker.get();
             return one.equals(other) && other.equals(one) && one.hashCode() == other.hashCode();
-        } catch (RuntimeException | AssertionError e) {
+        } catch (RuntimeException | AssertionError | AbstractMethodError e) {
             return false;
         }
     }
@@ -196,7 +217,7 @@ final class KeyEquality {
         return null;
     }
 
-    private KeyParts parts(Object value) throws ReflectiveOperationException {
+    KeyParts parts(Object value) throws ReflectiveOperationException {
         return value instanceof Record
                 ? KeyParts.ofRecord(value, writer.shapes().ofRecord(value.getClass()))
                 : KeyParts.ofFields(value, copier(value.getClass()));
@@ -220,7 +241,7 @@ final class KeyEquality {
     }
 
     /** Includes internal classes, such as those of paths and charsets. */
-    private static boolean isOfJdk(Class<?> type) {
+    static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
     }
 

@@ -11,13 +11,17 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TimeZone;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -48,6 +52,28 @@ final class KeyVariants {
         }
         variants.removeIf(each -> (value instanceof String || value instanceof Integer) && value.equals(each));
         return variants;
+    }
+
+    /** Returns whether the object is a sorted set or map whose comparator takes a variant for the element. */
+    @SuppressWarnings("unchecked")
+    boolean areConfusedBy(Object object) {
+        var elements = object instanceof SortedMap<?, ?> map ? map.keySet() : object;
+        if (!(elements instanceof SortedSet<?> set) || set.comparator() == null) {
+            return false;
+        }
+        var order = (Comparator<Object>) set.comparator();
+        return set.stream()
+                .filter(Objects::nonNull)
+                .anyMatch(element -> near(element).stream().anyMatch(variant -> confuses(order, element, variant)));
+    }
+
+    private static boolean confuses(Comparator<Object> order, Object element, @Nullable Object variant) {
+        try {
+            return variant != null && !variant.equals(element) && order.compare(element, variant) == 0;
+        } catch (RuntimeException e) {
+            // The comparator accepts no such element.
+            return false;
+        }
     }
 
     private static List<?> near(Object value) {

@@ -3,9 +3,11 @@ package io.concord.jcache.codec;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.UnsupportedKeyException;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import javax.cache.CacheException;
+import org.jspecify.annotations.Nullable;
 
 /** Names the entries of cached methods. A method can run uncached, so it uses only keys that every equal key evicts. */
 public final class MethodKeys<K> {
@@ -53,12 +55,28 @@ public final class MethodKeys<K> {
         add(names, () -> codec.encode(key));
         add(names, () -> LongKeys.name(unrestricted.text(key)));
         add(names, () -> LongKeys.name(unrestricted.text(equality.withoutSubclasses(key))));
+        names.addAll(aliases(key));
         return names;
     }
 
-    private static void add(Set<Key> names, Callable<Key> name) {
+    /** Returns the names of equal keys for each class of their dates; none for a key without dates. */
+    public Set<Key> aliases(K key) {
+        if (CheckedOutput.isLeaf(key) && !EqualDates.isOne(key)) {
+            return Set.of();
+        }
+        var names = new LinkedHashSet<Key>();
+        for (var dateClass : EqualDates.CLASSES) {
+            add(names, () -> {
+                var equal = EqualDates.as(dateClass, key, equality);
+                return equal == key ? null : LongKeys.name(unrestricted.text(equal));
+            });
+        }
+        return names;
+    }
+
+    private static void add(Set<Key> names, Callable<@Nullable Key> name) {
         try {
-            names.add(name.call());
+            Optional.ofNullable(name.call()).ifPresent(names::add);
         } catch (Exception | LinkageError | StackOverflowError e) {
             // No client can have stored an entry in this way. The caller reports why the key is refused.
         }

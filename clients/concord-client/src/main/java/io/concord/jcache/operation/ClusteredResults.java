@@ -15,6 +15,7 @@ import io.concord.jcache.result.ResultStore.Look;
 import io.concord.jcache.result.ResultStore.Slot;
 import io.concord.jcache.result.Scope;
 import java.lang.reflect.Type;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -167,14 +168,20 @@ public final class ClusteredResults implements CachedResults {
     /** If the key is not cached here, removes the entries that other clients may have for it, and then fails. */
     private <T> CompletionStage<T> change(Object key, Function<Slot, CompletionStage<T>> change) {
         try {
-            return change.apply(entries.slot(key, steps, policy.resultType()));
+            var slot = entries.slot(key, steps, policy.resultType());
+            var aliases = entries.aliases(key);
+            return aliases.isEmpty()
+                    ? change.apply(slot)
+                    : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
         } catch (UnsupportedKeyException e) {
-            var evictions = entries.namesToEvict(key).stream()
-                    .map(name ->
-                            state.evict(entries.slot(key, name, steps, null)).toCompletableFuture());
-            return CompletableFuture.allOf(evictions.toArray(CompletableFuture<?>[]::new))
-                    .thenCompose(evicted -> CompletableFuture.failedFuture(e));
+            return evictAll(key, entries.namesToEvict(key)).thenCompose(evicted -> CompletableFuture.failedFuture(e));
         }
+    }
+
+    private CompletionStage<?> evictAll(Object key, Collection<Key> names) {
+        return CompletableFuture.allOf(names.stream()
+                .map(name -> state.evict(entries.slot(key, name, steps, null)).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override

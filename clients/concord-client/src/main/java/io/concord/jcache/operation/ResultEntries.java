@@ -79,6 +79,14 @@ final class ResultEntries implements ResultStore {
         return wiring.writer().isConfigured() ? Set.of() : keys.namesToEvict(stored(key));
     }
 
+    /** Returns the other names under which equal keys are cached. */
+    List<Key> aliases(Object key) {
+        var all = wiring.writer().isConfigured() ? Set.<Key>of() : keys.aliases(stored(key));
+        return all.isEmpty()
+                ? List.of()
+                : all.stream().filter(alias -> !alias.equals(name(key))).toList();
+    }
+
     /** Returns the type that values must fit, or null if they are not checked. */
     @Nullable Type checked(@Nullable Type resultType) {
         return resultType == null || (!unreliable.isEmpty() && unreliable.contains(resultType)) ? null : resultType;

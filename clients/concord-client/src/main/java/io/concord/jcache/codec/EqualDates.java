@@ -1,0 +1,42 @@
+package io.concord.jcache.codec;
+
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A date equals dates of other classes, which have other texts in a key. Classes are named, because java.sql is optional. */
+final class EqualDates {
+    private static final String TIMESTAMP = "java.sql.Timestamp";
+    static final List<String> CLASSES = List.of("java.util.Date", "java.sql.Date", "java.sql.Time", TIMESTAMP);
+
+    private EqualDates() {}
+
+    /** A timestamp equals only timestamps. */
+    static boolean isOne(Object value) {
+        return value instanceof Date && !value.getClass().getName().equals(TIMESTAMP);
+    }
+
+    /** Returns a copy of the key whose dates have this class, or the key itself if it has no date. */
+    @SuppressWarnings("JavaUtilDate") // Applications use this type.
+    static Object as(String dateClass, Object key, KeyEquality equality) throws ReflectiveOperationException {
+        if (isOne(key)) {
+            return Class.forName(dateClass).getConstructor(long.class).newInstance(((Date) key).getTime());
+        }
+        var parts = KeyParts.ofContainer(key);
+        if (parts == null) {
+            if (key instanceof Enum || KeyEquality.isOfJdk(key.getClass()) || !ObjectShape.hasEquals(key.getClass())) {
+                return key;
+            }
+            parts = equality.parts(key);
+        }
+        var values = new ArrayList<@Nullable Object>();
+        var hasDate = false;
+        for (var value : parts.values()) {
+            var other = value == null ? null : as(dateClass, value, equality);
+            hasDate |= other != value;
+            values.add(other);
+        }
+        return hasDate ? parts.maker().apply(values) : key;
+    }
+}
