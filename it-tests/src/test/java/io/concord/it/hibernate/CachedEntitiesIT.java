@@ -113,11 +113,28 @@ class CachedEntitiesIT {
     }
 
     @Test
+    void with_the_classes_of_hibernate_allowed_a_result_keeps_its_lazy_parts_unloaded() {
+        var codec = new Codecs(
+                        getClass().getClassLoader(), SerialSettings.defaults().withFilter("*"))
+                .values(Object.class);
+
+        sessions.inSession(session -> {
+            var player = session.find(Player.class, 1L);
+            codec.encodeResult(Set.of(player, "alice"), Object.class);
+            assertThat(Hibernate.isInitialized(player.team)).isFalse();
+
+            var team = Hibernate.unproxy(player.team, Team.class);
+            codec.encodeResult(Set.of(player, "alice"), Object.class);
+            assertThat(Hibernate.isInitialized(team.players)).isFalse();
+        });
+    }
+
+    @Test
     void loaded_collections_and_proxies_come_back_without_hibernate_and_can_be_merged() {
         var stored = sessions.fromSession(session -> {
             var player = session.find(Player.class, 1L);
             Hibernate.initialize(Hibernate.unproxy(player.team, Team.class).players);
-            return CODEC.encode(player);
+            return CODEC.encodeResult(player, Player.class);
         });
 
         var player = (Player) CODEC.decodeResult(stored, Player.class);
