@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.CacheErrorHandler;
@@ -21,6 +22,9 @@ final class CallChanges {
 
     /** The caller gets this failure after Spring has named all other changes, so that they are resent, too. */
     private @Nullable RuntimeException outage;
+
+    private boolean interrupted;
+    private boolean replaying;
 
     /**
      * @param start returns the stage to wait for
@@ -45,9 +49,13 @@ final class CallChanges {
             return false;
         }
         try {
-            return outage == null && Stages.await(awaited);
+            return outage == null && !replaying && Stages.await(awaited);
         } catch (RuntimeException e) {
-            if (beforeInvocation || !Outage.isUnavailable(e) || isDecorated()) {
+            if (beforeInvocation || !Outage.isUnavailable(e)) {
+                throw e;
+            }
+            if (isDecorated()) {
+                interrupted = true;
                 throw e;
             }
             try {
@@ -57,6 +65,27 @@ final class CallChanges {
             }
             return false;
         }
+    }
+
+    /**
+     * Spring skips the remaining changes if a decorator passes an outage on. So its interceptor runs again, without the body and
+     * without waiting, and all changes are resent.
+     */
+    void replayIfInterrupted(MethodInterceptor interceptor, Throwable failure) {
+        if (interrupted) {
+            replaying = true;
+            try {
+                interceptor.invoke(call);
+            } catch (Throwable e) {
+                if (e != failure) {
+                    failure.addSuppressed(e);
+                }
+            }
+        }
+    }
+
+    boolean isReplaying() {
+        return replaying;
     }
 
     /** A decorator of the application may handle failures, so it must get them at once. */
@@ -73,6 +102,10 @@ final class CallChanges {
         var write = last;
         last = null;
         if (write == null) {
+            return DONE;
+        }
+        if (replaying) {
+            group.settle((policy, rounds) -> DONE);
             return DONE;
         }
         if (outage != null) {

@@ -155,6 +155,12 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
                         given));
     }
 
+    @Override
+    public @Nullable Cache getCache(String name) {
+        MethodCall.resolved(() -> opened.get(name));
+        return super.getCache(name);
+    }
+
     /** Returns the cache without its transaction-aware wrapper, or null if there is no such cache. */
     public @Nullable ConcordSpringCache getConcordCache(String name) {
         return getCache(name) == null ? null : opened.get(name);

@@ -82,7 +82,7 @@ public final class ConcordCachePostProcessor
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         surroundProxy(bean, beans);
-        return bean;
+        return bean.getClass().getName().equals(CommittingProxy.REPLACED) ? CommittingProxy.of(bean) : bean;
     }
 
     @Override

@@ -25,6 +25,12 @@ public class ConcordJCacheManager extends JCacheCacheManager {
         this.outage = new Outage(caches::pingAsync);
     }
 
+    @Override
+    public @Nullable Cache getCache(String name) {
+        MethodCall.resolved(() -> opened.get(name));
+        return super.getCache(name);
+    }
+
     /** Returns the caches that are open now. */
     public List<ConcordSpringCache> getConcordCaches() {
         return List.copyOf(opened.values());

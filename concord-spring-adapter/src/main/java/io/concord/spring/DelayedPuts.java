@@ -35,7 +35,7 @@ final class DelayedPuts implements TransactionSynchronization {
             return;
         }
         call = owner;
-        var cache = owner.missedCache();
+        var cache = owner.storingCache();
         if (cache != null && value != null) {
             owner.snapshots().ofResult(cache, value);
         }

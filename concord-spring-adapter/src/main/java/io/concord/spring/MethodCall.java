@@ -36,7 +36,11 @@ final class MethodCall implements MethodInvocation {
     private @Nullable CallSnapshots snapshots;
     private @Nullable AsynchronousResult result;
     private @Nullable CallChanges changes;
+    private @Nullable Returned bodyResult;
+    private @Nullable Supplier<@Nullable ConcordSpringCache> resolved;
     private int puts;
+
+    private record Returned(@Nullable Object value) {}
 
     /** A read of this call that returned no value. The snapshot is that of the key. */
     record Miss(ConcordSpringCache cache, Object key, Supplier<@Nullable Object> snapshot, long stamp) {}
@@ -99,6 +103,9 @@ final class MethodCall implements MethodInvocation {
             returned = interceptor.invoke(this);
         } catch (Throwable e) {
             if (changes != null) {
+                if (bodyResult != null) {
+                    changes.replayIfInterrupted(interceptor, e);
+                }
                 changes.await();
             }
             throw e;
@@ -115,6 +122,9 @@ final class MethodCall implements MethodInvocation {
     /** Runs the body of the method. */
     @Override
     public @Nullable Object proceed() throws Throwable {
+        if (bodyResult != null && changes != null && changes.isReplaying()) {
+            return bodyResult.value();
+        }
         settleChanges();
         if (isAsynchronous()) {
             return asynchronous().fromBody();
@@ -122,6 +132,7 @@ final class MethodCall implements MethodInvocation {
         Object returned = null;
         try {
             returned = runBody();
+            bodyResult = new Returned(returned);
             return returned;
         } finally {
             beforePuts(ObjectUtils.unwrapOptional(returned));
@@ -192,9 +203,21 @@ final class MethodCall implements MethodInvocation {
         return snapshots;
     }
 
-    /** Returns the first cache that had no value, if any. */
-    @Nullable CachedResults missedCache() {
-        return misses == null || misses.isEmpty() ? null : misses.get(0).cache().results();
+    /** Notes a cache that Spring has looked up for the current call. */
+    static void resolved(Supplier<@Nullable ConcordSpringCache> cache) {
+        var call = current();
+        if (call != null) {
+            call.resolved = cache;
+        }
+    }
+
+    /** Returns a cache that can take snapshots of the result; null if the call stores none, or its caches are unknown. */
+    @Nullable CachedResults storingCache() {
+        if (misses != null && !misses.isEmpty()) {
+            return misses.get(0).cache().results();
+        }
+        var cache = resolved != null && CachedMethod.hasCachePut(this) ? resolved.get() : null;
+        return cache == null ? null : cache.results();
     }
 
     /** Returns the type of the values that Spring stores for this method. */

@@ -54,7 +54,7 @@ final class ReactiveCalls {
     }
 
     private static Flux<Object> withSnapshots(Flux<Object> body, MethodCall call) {
-        var cache = call.missedCache();
+        var cache = call.storingCache();
         return cache == null
                 ? body
                 : Flux.defer(() -> {

@@ -85,9 +85,11 @@ class MutationsTest extends OrdersFixture {
         body = MutationsTest::list;
 
         orders.flux(7).doOnNext(MutationsTest::clear).blockLast();
+        orders.putFlux(8).doOnNext(MutationsTest::clear).blockLast();
 
         body = key -> "a miss";
         assertThat(orders.flux(7).blockLast()).isEqualTo(list(7));
+        assertThat(orders.flux(8).blockLast()).isEqualTo(list(8));
     }
 
     @ParameterizedTest
@@ -95,7 +97,7 @@ class MutationsTest extends OrdersFixture {
     void a_delayed_load_stores_what_the_method_has_returned(boolean proxy) {
         var orders = start(
                 proxy
-                        ? new TransactionAwareCacheManagerProxy(builder.build())
+                        ? new TransactionAwareCacheManagerProxy(builder.build()) {}
                         : builder.transactionAware().build());
         body = key -> key;
 
@@ -109,9 +111,13 @@ class MutationsTest extends OrdersFixture {
         assertThat(List.of(1, 2, 3)).allMatch(id -> orders.plain(list(id)).equals(list(id)));
     }
 
-    @Test
-    void a_delayed_change_keeps_its_key_and_value() {
-        var orders = start(builder.transactionAware().build());
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_delayed_change_keeps_its_key_and_value(boolean proxy) {
+        var orders = start(
+                proxy
+                        ? new TransactionAwareCacheManagerProxy(builder.build())
+                        : builder.transactionAware().build());
         body = key -> key;
         var evicted = orders.plain(list(1));
 

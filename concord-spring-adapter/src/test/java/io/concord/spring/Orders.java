@@ -82,6 +82,11 @@ public class Orders {
         return run(key);
     }
 
+    @CachePut(CACHE)
+    public Flux<Object> putFlux(Object key) {
+        return Flux.just(run(key));
+    }
+
     @CacheEvict(CACHE)
     public void evict(Object key) {}
 

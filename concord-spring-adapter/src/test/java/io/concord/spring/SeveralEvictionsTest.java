@@ -39,6 +39,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -245,6 +246,24 @@ class SeveralEvictionsTest {
         } else {
             writer.shop().evict(1);
         }
+        outageFromWrite = Integer.MAX_VALUE;
+
+        await().until(() -> site(reader) == 7);
+    }
+
+    @Test
+    void an_outage_behind_a_decorator_skips_no_eviction() {
+        var writer = writer(builder -> builder.cacheDefaults(CacheSettings.DEFAULTS.withOnUnavailable(Fallback.FAIL)));
+        ((AnnotationConfigApplicationContext) open.element())
+                .getBean(CacheInterceptor.class)
+                .setCacheResolver(call -> call.getOperation().getCacheNames().stream()
+                        .map(name -> (Cache) new ProxyFactory(writer.cache(name)).getProxy())
+                        .toList());
+        var reader = reader("off");
+        row.set(7);
+
+        outageFromWrite = 1;
+        assertThatThrownBy(() -> writer.shop().evict(1)).isInstanceOf(UnavailableException.class);
         outageFromWrite = Integer.MAX_VALUE;
 
         await().until(() -> site(reader) == 7);

@@ -1,18 +1,23 @@
 package io.concord.cdi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.jcache.api.UnavailableException;
 import jakarta.enterprise.context.Dependent;
 import java.lang.annotation.Annotation;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.cache.annotation.CacheDefaults;
 import javax.cache.annotation.CacheKeyGenerator;
 import javax.cache.annotation.CacheKeyInvocationContext;
+import javax.cache.annotation.CachePut;
 import javax.cache.annotation.CacheRemove;
 import javax.cache.annotation.CacheRemoveAll;
 import javax.cache.annotation.CacheResult;
+import javax.cache.annotation.CacheValue;
 import javax.cache.annotation.GeneratedCacheKey;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +51,11 @@ class SeveralEvictionsTest {
         @CacheRemoveAll(cacheName = "shop-pages")
         @CacheRemove(cacheName = "shop-prices")
         void change(Runnable visitor) {}
+
+        @CacheRemoveAll(cacheName = "shop-pages")
+        @CacheRemove(cacheName = "shop-prices")
+        @CachePut(cacheName = "shop-news")
+        void announce(Runnable visitor, @CacheValue String news) {}
     }
 
     @Test
@@ -61,6 +71,22 @@ class SeveralEvictionsTest {
                     () -> assertThat(CompletableFuture.supplyAsync(page).join()).isEqualTo("old"));
 
             assertThat(page.get()).isEqualTo("new");
+        }
+    }
+
+    @Test
+    void a_failed_change_does_not_skip_the_others() {
+        try (var application = Applications.start(Map.of(), Shop.class)) {
+            var shop = application.select(Shop.class).get();
+            var attempts = new AtomicInteger();
+            Runnable outage = () -> {
+                attempts.incrementAndGet();
+                throw new UnavailableException("no member answers", null);
+            };
+
+            assertThatThrownBy(() -> shop.announce(outage, "sale")).isInstanceOf(UnavailableException.class);
+
+            assertThat(attempts).hasValue(2);
         }
     }
 }

@@ -23,9 +23,17 @@ record Advice(
         @Nullable Object run() throws Exception;
     }
 
-    @Nullable Object around(Invocation call, ChangeGroup changes, Body body) throws Exception {
+    /** The state that the annotations of one call share. */
+    static final class Shared {
+        private final ChangeGroup changes = new ChangeGroup();
+
+        /** Once the method has succeeded, an exception comes from a cache, and must not stop the other changes. */
+        private volatile boolean succeeded;
+    }
+
+    @Nullable Object around(Invocation call, Shared shared, Body body) throws Exception {
         if (call.getCacheAnnotation() instanceof CacheResult result) {
-            return load(call, () -> MethodCache.loading(body), result.skipGet());
+            return load(call, shared, () -> MethodCache.loading(body), result.skipGet());
         }
         if (call.operation().attributes.after()) {
             var change = new AtomicReference<Runnable>(() -> change(call));
@@ -38,10 +46,10 @@ record Advice(
                 }
                 return result;
             };
-            Runnable after = () -> together(changes, Objects.requireNonNull(change.get()));
-            return run(call.operation(), returning, result -> after.run(), thrown -> after.run());
+            Runnable after = () -> together(shared.changes, Objects.requireNonNull(change.get()));
+            return run(call.operation(), shared, returning, result -> after.run(), thrown -> after.run());
         }
-        together(changes, () -> change(call));
+        together(shared.changes, () -> change(call));
         return body.run();
     }
 
@@ -79,7 +87,7 @@ record Advice(
     }
 
     /** Reads even with {@code skipGet}, because the load needs a recent stamp. */
-    private @Nullable Object load(Invocation call, Body body, boolean skipGet) throws Exception {
+    private @Nullable Object load(Invocation call, Shared shared, Body body, boolean skipGet) throws Exception {
         var operation = call.operation();
         var key = keys.apply(call);
         var result = values.apply(call).lookUp(key, operation.resultType(), skipGet);
@@ -93,8 +101,8 @@ record Advice(
             }
             throw cached;
         }
-        return run(operation, body, skipGet ? result::replace : result::fill, thrown -> {
-            if (failure != null && thrown instanceof Exception) {
+        return run(operation, shared, body, skipGet ? result::replace : result::fill, thrown -> {
+            if (failure != null && !shared.succeeded && thrown instanceof Exception) {
                 failure.fill(thrown);
             }
         });
@@ -102,22 +110,28 @@ record Advice(
 
     /** Runs the method, and one of the two actions when it or its stage has ended. */
     private static @Nullable Object run(
-            Operation operation, Body body, Consumer<@Nullable Object> returned, Consumer<Throwable> failed)
+            Operation operation,
+            Shared shared,
+            Body body,
+            Consumer<@Nullable Object> returned,
+            Consumer<Throwable> failed)
             throws Exception {
         Object result;
         try {
             result = body.run();
         } catch (Exception | Error thrown) {
-            afterFailure(operation, thrown, failed);
+            afterFailure(operation, shared, thrown, failed);
             throw thrown;
         }
         if (operation.returnsStage() && result instanceof CompletionStage<?> stage) {
             return stage.whenComplete((value, thrown) -> {
                 if (thrown == null) {
+                    shared.succeeded = true;
                     returned.accept(value);
                 } else {
                     afterFailure(
                             operation,
+                            shared,
                             thrown instanceof CompletionException && thrown.getCause() != null
                                     ? thrown.getCause()
                                     : thrown,
@@ -125,17 +139,20 @@ record Advice(
                 }
             });
         }
+        shared.succeeded = true;
         returned.accept(result);
         return result;
     }
 
-    private static void afterFailure(Operation operation, Throwable thrown, Consumer<Throwable> action) {
+    private static void afterFailure(Operation operation, Shared shared, Throwable thrown, Consumer<Throwable> action) {
         try {
-            if (operation.attributes.appliesTo(thrown)) {
+            if (shared.succeeded || operation.attributes.appliesTo(thrown)) {
                 action.accept(thrown);
             }
         } catch (RuntimeException e) {
-            thrown.addSuppressed(e);
+            if (e != thrown) {
+                thrown.addSuppressed(e);
+            }
         }
     }
 }

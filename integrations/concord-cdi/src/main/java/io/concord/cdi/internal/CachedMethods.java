@@ -1,6 +1,5 @@
 package io.concord.cdi.internal;
 
-import io.concord.jcache.api.ChangeGroup;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -40,10 +39,10 @@ public class CachedMethods {
                 extension
                         .operations(call.getTarget().getClass(), call.getMethod())
                         .iterator(),
-                new ChangeGroup());
+                new Advice.Shared());
     }
 
-    private @Nullable Object invoke(InvocationContext call, Iterator<Operation> operations, ChangeGroup changes)
+    private @Nullable Object invoke(InvocationContext call, Iterator<Operation> operations, Advice.Shared shared)
             throws Exception {
         if (!operations.hasNext()) {
             return call.proceed();
@@ -55,7 +54,7 @@ public class CachedMethods {
             advice = prepare(operation);
             prepared.put(operation, advice);
         }
-        return advice.around(new Invocation(operation, call), changes, () -> invoke(call, operations, changes));
+        return advice.around(new Invocation(operation, call), shared, () -> invoke(call, operations, shared));
     }
 
     @SuppressWarnings("unchecked")
