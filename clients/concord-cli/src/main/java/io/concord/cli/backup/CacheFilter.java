@@ -71,8 +71,7 @@ final class CacheFilter {
                 leftOut.add(current.name());
                 return false;
             }
-            if (eviction(current).isEvictable()
-                    || CacheKeys.contains(stored.entry().key())) {
+            if (isEvictable || CacheKeys.contains(stored.entry().key())) {
                 restored.add(current.name());
             }
         }
