@@ -33,13 +33,29 @@ record Audience(String application, String profile) {
         return readings;
     }
 
+    boolean isShared() {
+        return application.equals(SHARED);
+    }
+
+    boolean includes(Audience other) {
+        return (isShared() || application.equals(other.application))
+                && (profile.isEmpty() || profile.equals(other.profile));
+    }
+
+    /** Returns the audience that both include; empty if they name different applications or profiles. */
+    Optional<Audience> within(Audience scope) {
+        return Optional.of(new Audience(
+                        isShared() ? scope.application : application, profile.isEmpty() ? scope.profile : profile))
+                .filter(scope::includes);
+    }
+
     String entry(String extension) {
         return application + "/application" + (profile.isEmpty() ? "" : "-" + profile) + extension;
     }
 
     @Override
     public String toString() {
-        return "application " + FileMistake.quoted(application)
+        return (isShared() ? "all applications" : "application " + FileMistake.quoted(application))
                 + (profile.isEmpty() ? "" : " with profile " + FileMistake.quoted(profile));
     }
 }

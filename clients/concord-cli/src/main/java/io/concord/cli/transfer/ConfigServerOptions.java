@@ -33,10 +33,19 @@ public final class ConfigServerOptions {
             description = "For config-server: a file or folder in the directory to leave out. Can be repeated.")
     private List<Path> excluded = new ArrayList<>();
 
+    @Option(
+            names = "--search-paths",
+            paramLabel = "PATH",
+            split = ",",
+            description =
+                    "For config-server: the search-paths of Config Server, such as '{profile}'. Other folders are left out.")
+    private List<String> searchPaths = new ArrayList<>();
+
     /** Returns whether the format is the one for these options, and refuses them for all others. */
     public boolean applyTo(@Nullable FileFormat format) {
-        if (format != FileFormat.CONFIG_SERVER && !(applications.isEmpty() && excluded.isEmpty())) {
-            throw CommandFailure.usage("--application and --exclude need --format config-server");
+        if (format != FileFormat.CONFIG_SERVER
+                && !(applications.isEmpty() && excluded.isEmpty() && searchPaths.isEmpty())) {
+            throw CommandFailure.usage("--search-paths, --application and --exclude need --format config-server");
         }
         return format == FileFormat.CONFIG_SERVER;
     }
@@ -52,9 +61,12 @@ public final class ConfigServerOptions {
             terminal.warn("clients of Config Server get only the files with --prefix " + SERVED_PREFIX);
         }
         try {
-            var files = checked(found(directory.path(), terminal), terminal);
+            var search = new SearchPaths(searchPaths);
+            var files = checked(searched(found(directory.path(), terminal), search, terminal), terminal);
             return new ConfigDirectory(
-                    directory.name(), new Audiences(applications, stored.audiences(), terminal).place(files), stored);
+                    directory.name(),
+                    new Audiences(applications, search, stored.audiences(), terminal).place(files),
+                    stored);
         } catch (IOException e) {
             throw directory.unreadable("the files", e);
         } catch (FileMistake e) {
@@ -87,6 +99,18 @@ public final class ConfigServerOptions {
         }
         files.sort(Comparator.comparing(FileEntry::key));
         return files;
+    }
+
+    private static List<FileEntry> searched(List<FileEntry> files, SearchPaths search, Terminal terminal) {
+        var outside = files.stream()
+                .map(FileEntry::key)
+                .filter(path -> search.scope(path).isEmpty())
+                .toList();
+        if (!outside.isEmpty()) {
+            terminal.warn(
+                    "these files are outside of --search-paths, and are left out: " + ConfigDirectory.some(outside));
+        }
+        return files.stream().filter(file -> !outside.contains(file.key())).toList();
     }
 
     /** Names the mistakes of all files, so that one run of a pipeline shows them. */

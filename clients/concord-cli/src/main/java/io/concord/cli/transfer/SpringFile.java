@@ -99,8 +99,13 @@ record SpringFile(FileEntry entry, List<Map<String, String>> documents) {
 
     /** Returns the name of the innermost folder; empty at the top. */
     String folder() {
-        var parts = path().split("/", -1);
-        return parts.length == 1 ? "" : parts[parts.length - 2];
+        var folders = folders();
+        return folders.isEmpty() ? "" : folders.get(folders.size() - 1);
+    }
+
+    List<String> folders() {
+        var parts = List.of(path().split("/", -1));
+        return parts.subList(0, parts.size() - 1);
     }
 
     boolean namesApplication(String name) {

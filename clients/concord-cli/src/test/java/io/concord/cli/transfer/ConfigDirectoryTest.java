@@ -66,7 +66,10 @@ class ConfigDirectoryTest {
         write("api-gateway.yml", "spring.application.name: api-gateway");
 
         assertThat(CONCORD.run(IMPORT, directory).failed(2))
-                .contains("example: --application 'shop-admin' --application 'vets-service'");
+                .contains(
+                        "--application 'shop-admin' for application 'shop-admin'",
+                        "--application 'shop' for application 'shop' with profile 'admin'",
+                        "--application 'vets-service' for application 'vets-service' with profile 'prod'");
         assertThat(CONCORD.values()).isEmpty();
         CONCORD.run(IMPORT + " --application shop,shop-admin --application vets-service", directory)
                 .ok();
@@ -74,6 +77,62 @@ class ConfigDirectoryTest {
         assertThat(CONCORD.values())
                 .containsKeys("config/shop-admin/application.yml", "config/vets-service/application-prod.yml");
         assertThat(CONCORD.run(IMPORT, directory).ok()).contains("4 unchanged");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {profile}               | a.yml dev/a.yml eu/b-c.yml eu/application.yml | a/@ a/@-dev b-c/@-eu @/@-eu
+            /{application}/,shared  | a/application.yml a/a-eu.yml shared/application.yml | a/@ a/@-eu @/@
+            {application}/{profile} | a/dev/application.yml a/eu/a-eu.yml a/a.yml   | a/@-dev a/@-eu
+            t*/env-{profile}        | team/env-eu/a.yml old/env-eu/a.yml            | a/@-eu
+            **                      | dev/a.yml x/y/application.yml                 | a/@ @/@
+            """)
+    void search_paths_give_folders_their_meaning(String paths, String files, String entries) throws IOException {
+        write(files, TEXT);
+
+        CONCORD.run(IMPORT + " --search-paths " + paths, directory).ok();
+
+        assertThat(CONCORD.values())
+                .containsOnlyKeys(Stream.of(entries.replace("@", "application").split(" "))
+                        .map("config/%s.yml"::formatted)
+                        .toList());
+        assertThat(CONCORD.run(IMPORT + " --search-paths " + paths, directory).ok())
+                .contains("0 created, 0 updated");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --prune                                | dev/billing.yml           | 2 | --search-paths '{profile}'
+            --prune                                | a/prod/application.yml    | 2 | --search-paths '{profile}'
+            --search-paths {label}                 | main/a.yml                | 2 | not supported
+            --search-paths {application}-{profile} | a-b-c/application.yml     | 2 | can be for
+            --search-paths {application}           | a/b.yml                   | 1 | another application
+            --search-paths {profile}               | prod/a.yml prod/a-eu.yml  | 1 | another application or profile
+            """)
+    void an_unclear_folder_is_refused(String options, String files, int code, String message) throws IOException {
+        write(files, TEXT);
+
+        assertThat(CONCORD.run(IMPORT + " " + options, directory).failed(code)).contains(message);
+        assertThat(CONCORD.values()).isEmpty();
+    }
+
+    @Test
+    void a_guess_names_the_other_reading() throws IOException {
+        write("application-gateway.yml asia/billing.yml orders.yml orders-prod-eu.yml application-form-dev.yml", TEXT);
+        write("application-form.yml", "spring.application.name: application-form");
+
+        assertThat(CONCORD.run(IMPORT + " --application orders-prod-eu", directory)
+                        .err())
+                .contains("give --application 'application-gateway'", "give --application 'orders'", "'asia'. Give");
+        CONCORD.run(IMPORT + " --prune --application application-gateway,orders", directory)
+                .ok();
+
+        assertThat(CONCORD.values())
+                .hasSize(6)
+                .containsKeys(
+                        "config/application-gateway/application.yml",
+                        "config/orders/application-prod-eu.yml",
+                        "config/application-form/application-dev.yml");
     }
 
     @Test
