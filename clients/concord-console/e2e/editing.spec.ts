@@ -190,6 +190,20 @@ test("secrets and sessions are not read until the user asks", async ({ page, sto
     }
 });
 
+test("a review hides a password inside a file, and warns of a lone scalar", async ({ page, store, logIn }) => {
+    await store.put("config/shop/application.yml", "password: hunter2\n---\n");
+    await logIn(page, entryAt("config/shop/application.yml"));
+    const dialog = page.getByRole("dialog");
+
+    await type(page, "End", "limit:5");
+    await button(page, "Review and save").click();
+
+    await expect(dialog).toContainText("Document 2 has no properties");
+    await expect(dialog.getByText("hunter2")).toHaveCount(0);
+    await button(page, "Show the diff").click();
+    await expect(dialog.getByText("hunter2")).toBeVisible();
+});
+
 test("a reader is offered no change", async ({ page, store, logIn }) => {
     await store.put("motd", "hello");
     const { token } = await store.createToken({ grants: [{ namespace: "default", key: "motd", verbs: ["read"] }] });

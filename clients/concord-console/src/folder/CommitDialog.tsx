@@ -11,7 +11,6 @@ import { ChangedBy } from "../value/SaveDialog";
 import { Undoable } from "../value/Undoable";
 import { Warnings } from "../value/Warnings";
 import type { Change } from "./changes";
-import { hasSecret } from "./text";
 import { readTogether } from "./values";
 
 /** A change, and the other write that it has met. */
@@ -134,14 +133,12 @@ export function CommitDialog({ namespace, prefix, changes: typed, mistake, onClo
 
 function Item({ change }: { change: Change }) {
     const { key, before, after } = change;
-    // A row can be deleted while its value is hidden.
-    const hidden = !after && typeof before?.value === "string" && hasSecret(before.value);
     return (
         <div>
             <p>
                 <Kind kind={kindOf(change)} /> <code>{visible(key)}</code>
             </p>
-            {!hidden && <Comparison name={key} before={before} after={after} />}
+            <Comparison name={key} before={before} after={after} />
         </div>
     );
 }

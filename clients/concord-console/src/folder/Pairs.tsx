@@ -3,7 +3,7 @@ import { useMemo, useState } from "preact/hooks";
 import type { Entry } from "../api/client";
 import { CopyChosen } from "../entries/CopyDialogs";
 import { usePermissions } from "../session/permissions";
-import { looksSecret } from "../ui/Concealed";
+import { hasSecret, looksSecret } from "../ui/Concealed";
 import { Checkbox } from "../ui/Field";
 import { count, counted, entries, size, visible } from "../ui/format";
 import { Empty } from "../ui/Notice";
@@ -11,7 +11,6 @@ import { Table } from "../ui/Table";
 import { Comparison } from "../value/Comparison";
 import { type Content, contentOf } from "../value/content";
 import type { Folder, Pair } from "./compare";
-import { hasSecret } from "./text";
 
 const PAGE = 100;
 const CHARACTERS_MAX = 120;

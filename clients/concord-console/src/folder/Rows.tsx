@@ -2,13 +2,12 @@ import { Trash2, Undo2, X } from "lucide-preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { usePermissions } from "../session/permissions";
 import { Author } from "../ui/Author";
-import { looksSecret } from "../ui/Concealed";
+import { hasSecret, looksSecret } from "../ui/Concealed";
 import { size } from "../ui/format";
 import { Relative } from "../ui/Time";
 import { contentTypeFor, lineEndOf } from "../value/content";
 import { EntryLink, Reveal } from "./cells";
 import type { Change, RowId } from "./changes";
-import { hasSecret } from "./text";
 import { type Head, useValue } from "./values";
 
 const UNASKED_BYTES_MAX = 8 * 1024;

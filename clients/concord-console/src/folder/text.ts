@@ -1,17 +1,6 @@
-import { looksSecret } from "../ui/Concealed";
+import { hasSecret } from "../ui/Concealed";
 
 const CONTEXT = 60;
-const CREDENTIALS = /:\/\/[^\s/:@]*:[^\s/@]+@|PRIVATE KEY-----/;
-
-/** Returns whether a text sets a name such as `password`, or has a private key or a URL with a password. */
-export function hasSecret(text: string): boolean {
-    return (
-        CREDENTIALS.test(text) ||
-        Array.from(text.matchAll(/([\w.-]+)["']? *([:=>])?/g)).some(
-            ([, name = "", sets]) => !!sets && looksSecret(name),
-        )
-    );
-}
 
 /** Finds the first line with a text, ignoring case, and cuts a long line to the part around the match. */
 export function matchIn(value: string, search: string) {

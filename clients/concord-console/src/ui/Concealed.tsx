@@ -5,6 +5,7 @@ import { Empty } from "./Notice";
 
 const SECRET =
     /pass(word|wd|phrase)|\bpass\b|pwd|secret|token|credential|(api|access|private|signing|encryption|master)[-_.]?key|keystore|\.(pem|key|p12|jks|env)$/i;
+const CREDENTIALS = /:\/\/[^\s/:@]*:[^\s/@]+@|PRIVATE KEY-----/;
 const SESSION = /(^|[/:_-])sessions?[/:]/i;
 
 /** Returns whether a key is inside a folder of sessions. Such a key can contain the id of the session. */
@@ -17,8 +18,19 @@ export function looksSecret(key: string): boolean {
     return SECRET.test(key.replaceAll("_", "-")) || isSession(key);
 }
 
+/** Returns whether a text sets a name such as `password`, or has a private key or a URL with a password. */
+export function hasSecret(text: string): boolean {
+    return (
+        CREDENTIALS.test(text) ||
+        Array.from(text.matchAll(/([\w.-]+)["']? *([:=>])?/g)).some(
+            ([, name = "", sets]) => !!sets && looksSecret(name),
+        )
+    );
+}
+
 const titles = {
     value: "This value may be a secret",
+    diff: "This value may contain a secret",
     keys: "These keys may be secrets",
     sessions: "Sessions are hidden",
 };

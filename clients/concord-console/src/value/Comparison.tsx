@@ -1,6 +1,7 @@
-import { Concealed, looksSecret } from "../ui/Concealed";
+import { useMemo } from "preact/hooks";
+import { Concealed, hasSecret, looksSecret } from "../ui/Concealed";
 import { size } from "../ui/format";
-import { bytesOf, type Content, isSameValue, languageOf } from "./content";
+import { bytesOf, type Content, isSameValue, languageOf, type Value } from "./content";
 import { TextDiff } from "./Editor";
 import { HexDump } from "./HexDump";
 
@@ -10,15 +11,19 @@ interface Props {
     before?: Content;
     /** Missing if the entry is deleted. */
     after?: Content;
-    /** The user has the value on the screen already. */
+    /** The user has asked for the value of a secret key already. */
     revealed?: boolean;
 }
 
 export const tagsOf = ({ tags = [] }: { tags?: string[] } = {}) => tags.join(", ") || "none";
 const sizeOf = (content: Content) => size(bytesOf(content).bytes.length);
+const holdsSecret = (value: Value = "") =>
+    hasSecret(typeof value === "string" ? value : new TextDecoder().decode(value));
 
 /** Shows how two versions of an entry differ: content type, tags and value. */
 export function Comparison({ name, before, after, revealed }: Props) {
+    const secretKey = looksSecret(name);
+    const secretInside = useMemo(() => [before?.value, after?.value].some(holdsSecret), [before?.value, after?.value]);
     const newest = after ?? before;
     if (!newest) return null;
     const both = before && after;
@@ -35,7 +40,7 @@ export function Comparison({ name, before, after, revealed }: Props) {
             {both && isSameValue(before.value, after.value) ? (
                 <p class="muted">The value is the same.</p>
             ) : (
-                <Concealed key={name} when={!revealed && looksSecret(name)} what="value">
+                <Concealed key={name} when={secretKey ? !revealed : secretInside} what={secretKey ? "value" : "diff"}>
                     <Values name={name} before={both ? before : undefined} after={newest} />
                 </Concealed>
             )}

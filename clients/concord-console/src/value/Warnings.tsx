@@ -3,7 +3,6 @@ import { api, body } from "../api/client";
 import { DEFAULT_NAMESPACE } from "../api/entries";
 import { messageOf } from "../api/failure";
 import { once } from "../api/live";
-import { looksSecret } from "../ui/Concealed";
 import { count, visible } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { type Content, languageOf } from "./content";
@@ -45,9 +44,7 @@ async function flagMistake(query: { prefix?: string; flag: string }, text: strin
 async function syntaxMistake(key: string, text: string, contentType: string) {
     const language = key.endsWith("/$evaluators") ? "json" : languageOf(key, contentType);
     if (language !== "json" && language !== "yaml") return undefined;
-    const mistake = (await import("./codemirror")).findMistake(text, language);
-    // The message of a parser can quote the value.
-    return mistake && `This is not valid ${language.toUpperCase()}${looksSecret(key) ? "." : `: ${mistake}`}`;
+    return (await import("./codemirror")).findMistake(key, text, language);
 }
 
 async function mistakesOf(writes: Write[], signal: AbortSignal) {

@@ -8,14 +8,13 @@ import { search, searchKeymap } from "@codemirror/search";
 import { ChangeSet, Compartment, EditorState, type Extension, Text } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, highlightTrailingWhitespace, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
-import { parseAllDocuments } from "yaml";
 import { type Language, lineEndOf } from "./content";
 import { mixedLineEnds } from "./mixedLineEnds";
 
 export { merge } from "./merge";
+export { findMistake } from "./mistakes";
 
 const DIFF_TIMEOUT_MILLIS = 300;
-const CHECKED_CHARACTERS_MAX = 256 * 1024;
 
 const languages: Record<Language, Extension> = {
     text: [],
@@ -179,17 +178,4 @@ export function createDiff(
               ];
     const extensions = [common(label, lineEnd), languages[language], EditorState.readOnly.of(true), changes];
     return mount(host, EditorState.create({ doc: after, extensions }));
-}
-
-/** Returns the first mistake of a JSON or YAML text. */
-export function findMistake(text: string, language: Language): string | undefined {
-    try {
-        if (language === "json") JSON.parse(text.replace(/^\uFEFF/, ""));
-        if (language !== "yaml" || text.length > CHECKED_CHARACTERS_MAX) return undefined;
-        return parseAllDocuments(text)
-            .flatMap((document) => document.errors)[0]
-            ?.message.replace(/:\n.*/s, "");
-    } catch (error) {
-        return (error as Error).message;
-    }
 }
