@@ -6,7 +6,7 @@ import org.springframework.boot.context.config.ConfigData.Options;
 import org.springframework.boot.context.config.ConfigDataLoader;
 import org.springframework.boot.context.config.ConfigDataLoaderContext;
 
-/** Loads the entries below a prefix as one property source for all profiles, and one for each active profile. */
+/** Loads the entries below a prefix as property sources for all profiles, and for each active profile. */
 final class ConcordConfigDataLoader implements ConfigDataLoader<ConfigImport> {
     private static final Options OF_ALL = Options.of(Option.IGNORE_IMPORTS, Option.IGNORE_PROFILES);
 

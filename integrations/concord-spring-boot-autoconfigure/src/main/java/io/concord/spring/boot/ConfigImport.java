@@ -62,7 +62,7 @@ final class ConfigImport extends ConfigDataResource {
 
     /** Returns how many sources come before those of the entries with a profile in their name. */
     int generalSources() {
-        return isInGroup() ? 2 * prefixes.size() : 1;
+        return ConfigSources.PER_RANK * (isInGroup() ? 2 * prefixes.size() : 1);
     }
 
     /** Returns the active profiles. The later ones override the earlier ones. */

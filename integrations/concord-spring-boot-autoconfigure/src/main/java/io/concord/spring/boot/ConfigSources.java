@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -22,10 +23,12 @@ import org.springframework.boot.origin.OriginTrackedValue;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Turns the entries of an import into property sources: one for all profiles, and one for each active profile. The number of sources
- * does not depend on the entries, so each source merges its single entries and files as Boot would.
+ * Turns the entries of an import into property sources: a pair for all profiles, and a pair for each active profile. The number of sources
+ * does not depend on the entries, so each pair merges its single entries and files as Boot would.
  */
 record ConfigSources(ConfigImport resource, Map<String, ConfigEntry> entries) {
+    static final int PER_RANK = 2;
+
     /** Boot drops other characters from a name, so that different names would be equal. */
     private static final Pattern RELAXED_NAME = Pattern.compile("([\\w.-]++|\\[[^]]*+])++");
 
@@ -36,7 +39,8 @@ record ConfigSources(ConfigImport resource, Map<String, ConfigEntry> entries) {
         return checked(() -> Stream.concat(
                         general(stored.layers("", active)),
                         active.stream()
-                                .map(profile -> source(SpringEntries.marker(profile), stored.layers(profile, active))))
+                                .flatMap(
+                                        profile -> pair(SpringEntries.marker(profile), stored.layers(profile, active))))
                 .toList());
     }
 
@@ -46,14 +50,14 @@ record ConfigSources(ConfigImport resource, Map<String, ConfigEntry> entries) {
      */
     private Stream<MapPropertySource> general(List<Layer> layers) {
         if (!resource.isInGroup()) {
-            return Stream.of(source("", layers));
+            return pair("", layers);
         }
         var first = new ArrayList<Layer>();
         var second = new ArrayList<Layer>();
         for (var layer : layers) {
             (layer.activation().matches(List.of("default"), resource.platform().name()) ? first : second).add(layer);
         }
-        return Stream.of(source("", first), source(" (documents for profiles)", second));
+        return Stream.concat(pair("", first), pair(" (documents for profiles)", second));
     }
 
     /** Returns the active profiles with those that the entries of a group add, in Boot's order. */
@@ -87,12 +91,50 @@ record ConfigSources(ConfigImport resource, Map<String, ConfigEntry> entries) {
                 resource.platform().name());
     }
 
-    private MapPropertySource source(String suffix, List<Layer> layers) {
-        return new OriginTrackedMapPropertySource("concord:" + resource.prefix() + suffix, merge(layers), true);
+    /**
+     * Only the type of a bean tells whether {@code rules[0]} is in a list or a map. So the elements that a list would replace go into a lower
+     * source: Boot takes a list from one source, and a map from all.
+     */
+    private Stream<MapPropertySource> pair(String suffix, List<Layer> layers) {
+        var upper = merge(layers, Set.of());
+        var numbered = listsOf(upper.keySet().stream(), "0");
+        layers.forEach(layer -> numbered.removeAll(encryptedLists(layer, upper.keySet())));
+        var lower = merge(layers, numbered);
+        lower.keySet()
+                .removeIf(text -> upper.containsKey(text)
+                        || listsAbove(ConfigurationPropertyName.adapt(text, '.'), "\\d+")
+                                .findAny()
+                                .isEmpty());
+        return Stream.of(source(suffix + " (earlier elements)", lower), source(suffix, upper));
     }
 
-    /** Lets each layer override the later ones, also in another spelling of a name. A list replaces a whole list. */
-    private static Map<String, Object> merge(List<Layer> layers) {
+    /** Spring Cloud puts decrypted elements above all sources, where those of a replaced list would break the new one. */
+    private static Set<ConfigurationPropertyName> encryptedLists(Layer layer, Set<String> kept) {
+        var encrypted = layer.values().entrySet().stream()
+                .filter(property -> property.getValue().toString().startsWith("{cipher}"))
+                .map(Map.Entry::getKey);
+        var lists = listsOf(encrypted.filter(text -> !kept.contains(text)), "\\d+");
+        if (!lists.isEmpty()) {
+            lists.retainAll(listsOf(layer.properties().keySet().stream(), "0"));
+        }
+        return lists;
+    }
+
+    private static Set<ConfigurationPropertyName> listsOf(Stream<String> texts, String indexPattern) {
+        return texts.flatMap(text -> listsAbove(ConfigurationPropertyName.adapt(text, '.'), indexPattern))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private MapPropertySource source(String suffix, Map<String, Object> properties) {
+        return new OriginTrackedMapPropertySource("concord:" + resource.prefix() + suffix, properties, true);
+    }
+
+    /**
+     * Lets each layer override the later ones, also in another spelling of a name. A list replaces a whole list.
+     *
+     * @param maps the names that do not count as lists
+     */
+    private static Map<String, Object> merge(List<Layer> layers, Set<ConfigurationPropertyName> maps) {
         var merged = new LinkedHashMap<String, Object>();
         var values = new HashMap<ConfigurationPropertyName, OriginTrackedValue>();
         var lists = new HashSet<ConfigurationPropertyName>();
@@ -112,6 +154,7 @@ record ConfigSources(ConfigImport resource, Map<String, ConfigEntry> entries) {
             });
             values.putAll(added);
             added.keySet().forEach(name -> listsAbove(name, "0").forEach(lists::add));
+            lists.removeAll(maps);
         }
         return merged;
     }

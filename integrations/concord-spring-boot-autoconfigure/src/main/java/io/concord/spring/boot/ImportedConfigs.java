@@ -73,9 +73,12 @@ final class ImportedConfigs implements AutoCloseable {
         var members = resource.members(profiles).stream()
                 .map(member -> connected(member).sources(member))
                 .toList();
-        return IntStream.range(0, members.get(0).size())
+        return IntStream.range(0, members.get(0).size() / ConfigSources.PER_RANK)
                 .boxed()
-                .flatMap(rank -> members.stream().map(sources -> sources.get(rank)))
+                .flatMap(rank -> members.stream()
+                        .flatMap(sources -> sources.stream()
+                                .skip((long) rank * ConfigSources.PER_RANK)
+                                .limit(ConfigSources.PER_RANK)))
                 .toList();
     }
 

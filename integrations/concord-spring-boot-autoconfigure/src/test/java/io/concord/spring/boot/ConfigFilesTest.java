@@ -15,12 +15,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.Profiles;
 
@@ -116,6 +118,36 @@ class ConfigFilesTest {
                         .get())
                 .containsOnlyKeys(404, 500);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            yaml       | texts: {1: one, 2: two};---;texts: {0: zero}
+            yaml       | texts: {0: a, 1: b, 2: c};---;texts: {'0': d, '1': e};---;texts: {0: f}
+            yaml       | texts: {1: '{cipher}00'};---;texts: {0: zero}
+            properties | texts.0=a;texts.1=b;#---;texts[0]=c
+            yaml       | lists: {0: [a, b], 1: [c, d]};---;lists: {1: [e]};---;lists: {0: [f]}
+            yaml       | maps: {0: {a: b}, 1: {a: c}};---;maps: {0: {d: e}}
+            yaml       | list: [{a: b}, {a: c}];---;list: {0: {d: e}}
+            """)
+    void numbered_maps_merge_as_in_boot(String extension, String lines) {
+        var text = lines.replace(';', '\n');
+        var ofBoot = new MutablePropertySources();
+        ConfigFile.documents(text, extension.equals("yaml"))
+                .forEach(document -> ofBoot.addFirst(new MapPropertySource("#" + ofBoot.size(), document)));
+
+        assertThat(read(Map.of("application." + extension, text))
+                        .bind("", Numbered.class)
+                        .get())
+                .isEqualTo(new Binder(ConfigurationPropertySources.from(ofBoot))
+                        .bind("", Numbered.class)
+                        .get());
+    }
+
+    record Numbered(
+            Map<Integer, String> texts,
+            Map<Integer, List<String>> lists,
+            Map<Integer, Map<String, String>> maps,
+            List<Map<String, String>> list) {}
 
     @Test
     void an_entry_named_data_can_be_a_plain_value() {
