@@ -28,6 +28,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.GregorianCalendar;
 import java.util.HashSet;
 import java.util.List;
@@ -213,9 +214,9 @@ class SignaturesTest {
                         c -> c.byAnything(Map.of("a", 1))),
                 row(
                         "a set with a comparator, int",
-                        c -> c.byNames(ImmutableSortedSet.copyOf(String.CASE_INSENSITIVE_ORDER, List.of("a", "B")), 1),
+                        c -> c.byNames(ImmutableSortedSet.copyOf(Comparator.reverseOrder(), List.of("a", "B")), 1),
                         c -> c.byNames(Set.of("a", "B"), 1),
-                        c -> c.byNames(ImmutableSortedSet.copyOf(String.CASE_INSENSITIVE_ORDER, List.of("a", "b")), 1)),
+                        c -> c.byNames(ImmutableSortedSet.copyOf(Comparator.reverseOrder(), List.of("a", "b")), 1)),
                 row(
                         "a list of 20,000 ids",
                         c -> c.byIds(LongStream.range(0, 20_000).boxed().toList(), "de"),
