@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Floods the caches of three members that have the smallest heap and the default limits. Prints the rates of the puts. */
+/** Fills three members that have the smallest heap and the default limits. Prints the rates of the puts. */
 @Tag("long")
 class EvictionIT {
     private static final List<String> ALL = List.of("n1", "n2", "n3");
@@ -79,6 +79,45 @@ class EvictionIT {
                 .untilAsserted(() ->
                         assertThat(List.of(contents("n2"), contents("n3"))).containsOnly(contents("n1")));
         ALL.forEach(this::assertHealthy);
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void a_member_returns_to_a_store_that_is_full_of_entries_that_cannot_be_evicted() throws Exception {
+        cluster.startAllAndAwaitReady(Clusters.START_TIMEOUT);
+        var leader = Clusters.leader(cluster, ALL, TIMEOUT);
+        var lost = leader.equals("n1") ? "n2" : "n1";
+        var node = admin(leader);
+        var value = "x".repeat(VALUE_BYTES);
+        long half = node.status().getJsonNumber("memoryBytesMax").longValue() / 2 / (VALUE_BYTES + 400);
+        int status = 0;
+        for (int i = 0; status != 507; i++) {
+            if (i == half) {
+                cluster.kill(lost);
+            }
+            status = node.put("orders/" + i, value).statusCode();
+            assertThat(status).isIn(200, 201, 507);
+        }
+        // The log keeps the entries since the previous snapshot.
+        for (int i = 0; i < 2; i++) {
+            node.delete("absent");
+            assertThat(node.post("/v1/cluster/snapshot?timeout=20s").statusCode())
+                    .isEqualTo(200);
+        }
+
+        cluster.start(lost);
+        cluster.awaitReady(Clusters.START_TIMEOUT);
+
+        assertThat(contents(lost)).isEqualTo(contents(leader));
+        assertThat(LogFiles.text(cluster.files(lost).logs().resolve("messages.log")))
+                .contains("installed the snapshot");
+        ALL.forEach(this::assertHealthy);
+
+        cluster.kill(lost);
+        cluster.start(lost);
+        cluster.awaitReady(Clusters.START_TIMEOUT);
+
+        assertThat(contents(lost)).isEqualTo(contents(leader));
     }
 
     /** Waits until the caches have stored a multiple of the store's memory. */

@@ -103,6 +103,9 @@ public record Fence(String prefix, long token) {
      */
     Transaction guarded(WriteContext context, Operation operation, KeyspaceView view) {
         requireFits(operation);
+        if (!view.isLoaded()) {
+            throw UnavailableException.loadingSnapshot();
+        }
         return around(find(view).orElseThrow(() -> lost(context, view)), (DataOperation) operation);
     }
 

@@ -33,13 +33,16 @@ public interface ReplicatedLog {
      */
     CompletionStage<KeyspaceView> linearizableView(Deadline deadline);
 
-    /** Returns what this node has applied so far: only committed writes, but possibly outdated. */
+    /**
+     * Returns what this node has applied so far: only committed writes, but possibly outdated. Check {@link KeyspaceView#isLoaded}
+     * before relying on its data. Do not keep the view while waiting: a snapshot may need its memory.
+     */
     KeyspaceView localView();
 
     /**
      * Returns {@link #localView} for a caller that accepts outdated data.
      *
-     * @throws UnavailableException if this node has stopped itself: its data may be wrong
+     * @throws UnavailableException if this node has stopped itself or is loading a snapshot
      */
     KeyspaceView staleView();
 

@@ -117,7 +117,7 @@ public final class StoreService {
     public CompletionStage<KeyspaceView> readSince(
             long revision, Caller caller, Collection<Permission> permissions, Deadline deadline) {
         var local = log.localView();
-        return local.revision() >= revision && isPermittedHere(caller, permissions, local)
+        return local.isLoaded() && local.revision() >= revision && isPermittedHere(caller, permissions, local)
                 ? CompletableFuture.completedFuture(local)
                 : read(caller, permissions, deadline);
     }
@@ -247,6 +247,9 @@ public final class StoreService {
     Command.Write command(WriteContext context, long firstMillis, Operation operation, long rulesRevision) {
         limitCheck.check(operation);
         var local = log.localView();
+        if (!local.isLoaded()) {
+            throw UnavailableException.loadingSnapshot();
+        }
         memory.check(
                 operation,
                 local,
@@ -282,7 +285,7 @@ public final class StoreService {
      */
     public CompletionStage<Long> withoutHistory(long revision, long replaced, Deadline deadline) {
         var local = log.localView();
-        var view = replaced == 0 || local.revision() >= revision
+        var view = replaced == 0 || (local.isLoaded() && local.revision() >= revision)
                 ? CompletableFuture.completedStage(local)
                 : log.linearizableView(deadline);
         return view.handle((after, failure) -> failure == null ? after.past().withoutHistory(revision, replaced) : 0);

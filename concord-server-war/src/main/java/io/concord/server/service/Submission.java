@@ -88,7 +88,7 @@ final class Submission {
 
     /** Lets a node that is behind catch up first. Its timestamps are too old, and the state machine would refuse the writes. */
     private CompletionStage<Void> inTime(KeyspaceView local) {
-        return log.knowsClusterTime()
+        return local.isLoaded() && log.knowsClusterTime()
                 ? withRoom(local)
                 : log.linearizableView(deadline)
                         .handle((view, failure) -> log.localView())
@@ -121,7 +121,7 @@ final class Submission {
         }
         return log.linearizableView(deadline)
                 .handle((newest, failure) -> passing(writes, write -> {
-                    var view = failure == null ? caller.admittedTo(newest) : local;
+                    var view = failure == null ? caller.admittedTo(newest) : log.localView();
                     if (!write.isAllowedIn(view)) {
                         if (failure != null) {
                             write.failure = failure;

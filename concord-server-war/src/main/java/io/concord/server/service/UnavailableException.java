@@ -24,4 +24,9 @@ public final class UnavailableException extends RequestFailure {
     public static UnavailableException overloaded(String message) {
         return new UnavailableException(ErrorCode.TOO_MANY_REQUESTS, message);
     }
+
+    /** Returns the failure of a node that has dropped its data to make room for the leader's snapshot. */
+    public static UnavailableException loadingSnapshot() {
+        return notNow("this node is loading the leader's snapshot; retry, or ask another one");
+    }
 }

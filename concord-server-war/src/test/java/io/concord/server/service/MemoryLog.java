@@ -20,6 +20,10 @@ public class MemoryLog implements ReplicatedLog {
     private long passedMillis;
     private long undecidedEntries;
 
+    void unload() {
+        keyspace.unload();
+    }
+
     List<Command> appended() {
         return appended;
     }

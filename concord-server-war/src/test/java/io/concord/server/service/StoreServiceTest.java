@@ -435,6 +435,16 @@ class StoreServiceTest {
                 .isCompletedExceptionally();
     }
 
+    @Test
+    void a_node_that_loads_a_snapshot_does_not_take_the_store_for_empty() {
+        log.unload();
+
+        var failure = failure(entries.write(request(Role.WRITER), put(1)));
+
+        assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);
+        assertThat(log.appended()).isEmpty();
+    }
+
     private static StoreService service(ReplicatedLog over) {
         return new StoreService(
                 over,

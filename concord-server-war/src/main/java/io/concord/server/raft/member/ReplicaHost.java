@@ -3,12 +3,15 @@ package io.concord.server.raft.member;
 import io.concord.raft.consensus.Envelope;
 import io.concord.raft.replica.Host;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Connects a replica to the channel, the threads, the operator's log and the observer. */
 final class ReplicaHost implements Host {
     private static final System.Logger LOG = System.getLogger(ReplicaHost.class.getName());
+    private static final long BACKGROUND_WAIT_SECONDS = 30;
 
     private final Consumer<Envelope> wire;
     private final Executor background;
@@ -44,6 +47,14 @@ final class ReplicaHost implements Host {
                 fail("a background job failed", e);
             }
         });
+    }
+
+    /** Relies on an executor with one thread. */
+    @Override
+    public void awaitBackground() {
+        var idle = new CompletableFuture<Boolean>();
+        background.execute(() -> idle.complete(true));
+        idle.completeOnTimeout(false, BACKGROUND_WAIT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     @Override

@@ -100,6 +100,8 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     /** Needs an input that is an {@link InputStream}, too, as those of the JDK and of JGroups are. */
     @Override
     public void readContentFrom(DataInput in) throws IOException {
+        // The snapshot is verified and has replaced the old state on disk. A failure from here on stops the node.
+        keyspace.unload();
         heap.during(() -> keyspace.restore(heap.counting((InputStream) in), formats.versions()));
         time.applied(keyspace.view().timeMillis());
     }

@@ -137,7 +137,11 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
         quorum.failure().ifPresent(reason -> {
             throw stoppedItself(reason);
         });
-        return keyspace.view();
+        var view = keyspace.view();
+        if (!view.isLoaded()) {
+            throw UnavailableException.loadingSnapshot();
+        }
+        return view;
     }
 
     @Override
@@ -236,11 +240,13 @@ public final class RaftLog implements ReplicatedLog, AutoCloseable {
                 TimeUnit.MILLISECONDS);
         var joined = barrier.join();
         joined.whenComplete((done, failure) -> {
-            if (failure == null) {
+            var view = keyspace.view();
+            if (failure == null && view.isLoaded()) {
                 time.caughtUp();
-                result.complete(keyspace.view());
+                result.complete(view);
             } else {
-                result.completeExceptionally(harmless(failure));
+                result.completeExceptionally(
+                        failure == null ? UnavailableException.loadingSnapshot() : harmless(failure));
             }
         });
         result.whenComplete((view, failure) -> {

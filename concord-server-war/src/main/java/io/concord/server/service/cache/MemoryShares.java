@@ -16,7 +16,7 @@ public record MemoryShares(long limit, long used, long caches, long history) {
 
     /**
      * Caches keep this part of the memory that other data leaves free below {@link #CACHES_END}. They must fit twice: a member that
-     * writes or receives a snapshot holds two states, and busy caches have few entries in both.
+     * writes a snapshot holds two states, and busy caches have few entries in both.
      */
     private static final double CACHES_KEEP = 0.4;
 

@@ -154,8 +154,13 @@ final class Pump {
         }
 
         private Result cut() throws IOException {
-            cuts.accept(CutReason.COMPACTED);
-            watcher.sink().cut(CutReason.COMPACTED, watcher.next());
+            if (view.isLoaded()) {
+                cuts.accept(CutReason.COMPACTED);
+                watcher.sink().cut(CutReason.COMPACTED, watcher.next());
+            } else {
+                // Other nodes may still have the commits, and this reason makes every client resume there.
+                watcher.sink().end(EndReason.NODE_STOPPING, watcher.next());
+            }
             watcher.sink().flush();
             return Result.OVER;
         }

@@ -174,6 +174,20 @@ class RaftLogTest {
         assertThat(calls).hasPositiveValue();
     }
 
+    @Test
+    void a_node_that_loads_a_snapshot_answers_no_read() {
+        write("k");
+        var read = read(Duration.ofSeconds(30));
+
+        keyspace.unload();
+        rounds.get(0).complete(1L);
+
+        assertThat(codeOf(read)).isEqualTo(ErrorCode.UNAVAILABLE);
+        assertThatThrownBy(log::staleView)
+                .isInstanceOf(UnavailableException.class)
+                .hasMessageContaining("snapshot");
+    }
+
     private CompletableFuture<KeyspaceView> read(Duration timeout) {
         return log.linearizableView(Deadline.in(timeout)).toCompletableFuture();
     }

@@ -195,6 +195,17 @@ class PumpTest {
         assertThat(sink.received()).containsExactly("mark 0", "end forbidden 1");
     }
 
+    @Test
+    void a_watcher_that_is_behind_resumes_elsewhere_while_the_node_loads_a_snapshot() throws IOException {
+        store.put("a", "1");
+        var watcher = watcher(Filters.EVERYTHING, 1);
+        store.unload();
+
+        assertThat(step(watcher)).isEqualTo(Pump.Result.OVER);
+
+        assertThat(sink.received()).containsExactly("end node-stopping 1");
+    }
+
     private KeyspaceView viewBeforeTheRulesChange() {
         var view = store.localView();
         if (view.rules().isEmpty()) {

@@ -86,6 +86,10 @@ final class Store implements ReplicatedLog {
                 1, BackupTally.NOTHING.with(space).totals()));
     }
 
+    void unload() {
+        keyspace.unload();
+    }
+
     /** Makes stale reads fail, as on a node that has stopped itself. */
     void stop() {
         stopped = true;

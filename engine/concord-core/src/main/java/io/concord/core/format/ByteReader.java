@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads what {@link ByteWriter} wrote. Every length is checked against the remaining bytes before memory is reserved, so that
@@ -17,6 +18,7 @@ public final class ByteReader {
 
     private final String format;
     private final ByteBuffer source;
+    private UnaryOperator<Object> interner = UnaryOperator.identity();
 
     /**
      * Creates a reader of all bytes.
@@ -35,6 +37,17 @@ public final class ByteReader {
     public ByteReader(String format, byte[] bytes, int offset, int length) {
         this.format = format;
         this.source = ByteBuffer.wrap(bytes, offset, length).slice();
+    }
+
+    /** Sets the function behind {@link #intern}, and returns this reader. */
+    public ByteReader interning(UnaryOperator<Object> function) {
+        interner = function;
+        return this;
+    }
+
+    /** Returns an immutable object that was just read, or an equal one that shares memory with earlier ones. */
+    public <T> T intern(Class<T> type, T read) {
+        return type.cast(interner.apply(read));
     }
 
     public int u8() {

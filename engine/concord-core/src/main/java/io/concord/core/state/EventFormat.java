@@ -4,7 +4,6 @@ import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
 import io.concord.core.model.ChangeEvent;
-import io.concord.core.model.Namespace;
 import io.concord.core.wire.EntryFormat;
 
 /**
@@ -29,7 +28,7 @@ final class EventFormat {
 
     static ChangeEvent read(ByteReader in, long revision) {
         int tag = in.u8();
-        var namespace = new Namespace(in.string());
+        var namespace = EntryFormat.readNamespace(in);
         return switch (tag) {
             case WRITTEN ->
                 new ChangeEvent.EntryWritten(namespace, EntryFormat.read(in), EntryFormat.readOptionalEntry(in));

@@ -61,6 +61,14 @@ public final class Keyspace {
     }
 
     /**
+     * Frees the memory for a {@link #restore}, which must come before the next command. Until then the view has no entries, leases,
+     * outcomes, commits or history. It keeps its revision, access rules, tokens and revocations.
+     */
+    public void unload() {
+        view = new KeyspaceView(view.state().unloaded(), false);
+    }
+
+    /**
      * Replaces the whole state by a snapshot, which must end where the stream ends. The stream stays open. After an exception the
      * old state is unchanged.
      *

@@ -35,9 +35,20 @@ import java.util.Optional;
 public final class KeyspaceView {
 
     private final State state;
+    private final boolean loaded;
 
     KeyspaceView(State state) {
+        this(state, true);
+    }
+
+    KeyspaceView(State state, boolean loaded) {
         this.state = state;
+        this.loaded = loaded;
+    }
+
+    /** Returns false after {@link Keyspace#unload}. Such a view must answer no read of data. */
+    public boolean isLoaded() {
+        return loaded;
     }
 
     State state() {

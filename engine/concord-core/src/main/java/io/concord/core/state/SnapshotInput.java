@@ -19,10 +19,15 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotInput {
     private final CheckedInputStream in;
     private final int version;
+    private final EntryInterner entries = new EntryInterner();
 
     SnapshotInput(InputStream in, FormatVersions known) throws IOException {
         this.in = new CheckedInputStream(new BufferedInputStream(in), new CRC32C());
         this.version = readPreamble(known);
+    }
+
+    EntryInterner entries() {
+        return entries;
     }
 
     boolean hasHistory() {
@@ -66,7 +71,7 @@ final class SnapshotInput {
         require(
                 length >= 0 && length <= SnapshotFormat.FRAME_BYTES_MAX,
                 "a frame of " + length + " bytes; the limit is " + SnapshotFormat.FRAME_BYTES_MAX);
-        return new ByteReader(SnapshotFormat.NAME, readBytes(length));
+        return new ByteReader(SnapshotFormat.NAME, readBytes(length)).interning(entries);
     }
 
     /** Reads piece by piece, so that a wrong length does not allocate more memory than there are bytes. */

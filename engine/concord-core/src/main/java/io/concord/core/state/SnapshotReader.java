@@ -42,8 +42,12 @@ final class SnapshotReader {
         var revocations = access.readRevocations();
         var rules = access.readRules();
         var tokens = access.readTokens();
+        // A current entry appears again only if a recent commit has written it.
+        in.entries().rememberFrom(header.oldestRevision());
         var contents = new ContentsReader(in, header).readContents(leases);
+        in.entries().rememberFrom(0);
         var recentCommits = readRecentCommits(header);
+        in.entries().rememberFrom(Long.MAX_VALUE);
         var restores = new RestoresReader(in).readRestores();
         var history = History.NONE;
         if (in.hasHistory()) {

@@ -54,6 +54,10 @@ final class Space {
         return new Space(head, PersistentMap.empty(), SecondaryIndexes.NONE, Sizes.ZERO);
     }
 
+    Space cleared() {
+        return empty(head);
+    }
+
     /** Returns the operator's settings. */
     NamespaceSettings settings() {
         return head.settings();

@@ -38,6 +38,29 @@ record State(
                 Loans.NONE);
     }
 
+    /** Returns this state without its large parts, see {@link Keyspace#unload}. */
+    State unloaded() {
+        var namespaces = Contents.EMPTY;
+        for (var space : contents.spaces()) {
+            namespaces = namespaces.with(space.getKey(), space.getValue().cleared());
+        }
+        return new State(
+                namespaces,
+                Leases.NONE,
+                revocations,
+                rules,
+                tokens,
+                RequestMemory.forgottenUpTo(bounds(), requests.forgottenUpToMillis()),
+                RecentCommits.startingAt(bounds(), revision + 1),
+                History.empty(history.level(), history.bytesMax()),
+                revision,
+                clockMillis,
+                timeMillis,
+                restores.without(),
+                invalidations,
+                loans);
+    }
+
     Bounds bounds() {
         return requests.bounds();
     }

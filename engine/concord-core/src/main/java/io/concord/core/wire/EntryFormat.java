@@ -96,7 +96,10 @@ public final class EntryFormat {
         var author = readAuthor(in);
         long writtenMillis = in.i64();
         var lifetime = new Lifetime(in.i64(), in.i64());
-        return new Entry(key, readValue(in), createRevision, revision, version, author, writtenMillis, lifetime, tags);
+        var value = readValue(in);
+        return in.intern(
+                Entry.class,
+                new Entry(key, value, createRevision, revision, version, author, writtenMillis, lifetime, tags));
     }
 
     public static ByteWriter writeAuthor(ByteWriter out, Author author) {

@@ -16,6 +16,7 @@ import io.concord.core.format.Format;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.format.FormatVersions;
+import io.concord.core.model.ChangeEvent;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -36,6 +37,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -304,6 +306,47 @@ class SnapshotTest {
         assertThat(restored.view().requestsRemembered()).isEqualTo(65_536);
         assertThat(restored.view().requestHorizonMillis()).isEqualTo(70_000 - 65_536 - 1);
         assertThat(restored.view().digest()).isEqualTo(keyspace.view().digest());
+    }
+
+    @Test
+    void an_unloaded_state_frees_its_values_and_keeps_its_access_rules() throws IOException {
+        var keyspace = sample();
+        var value = new WeakReference<>(
+                keyspace.view().get(Samples.at("leased/long")).orElseThrow().value());
+
+        keyspace.unload();
+        System.gc();
+
+        var before = sample().view();
+        assertThat(value.get()).isNull();
+        assertThat(keyspace.view().isLoaded()).isFalse();
+        assertThat(keyspace.view().rules().size()).isEqualTo(before.rules().size());
+        assertThat(keyspace.view().revocations()).containsExactlyElementsOf(before.revocations());
+        assertThat(keyspace.view().signingKeys()).isEqualTo(before.signingKeys());
+        keyspace.restore(new ByteArrayInputStream(GOLDEN.bytes()));
+        assertThat(keyspace.view().isLoaded()).isTrue();
+    }
+
+    @Test
+    void contents_commits_and_outcomes_share_a_value_after_a_restore() throws IOException {
+        var keyspace = new Keyspace();
+        var at = Samples.at("session");
+        keyspace.apply(1, Samples.put("put", 1, "session", "alice"));
+        var putIfAbsent = new DataOperation.Put(at, Samples.text("bob"), Precondition.absent(), Expiry.never(), true);
+        keyspace.apply(2, Samples.write("refused", 2, putIfAbsent));
+        keyspace.apply(3, Samples.write("touch", 3, new DataOperation.GetAndTouch(at, Expiry.after(500))));
+        var digest = keyspace.view().digest();
+
+        keyspace.restore(new ByteArrayInputStream(snapshot(keyspace)));
+
+        var view = keyspace.view();
+        var written =
+                (ChangeEvent.EntryWritten) view.recentCommits().at(1).iterator().next();
+        var outcome = view.outcomeOf(Samples.ALICE, new RequestId("refused")).orElseThrow();
+        assertThat(view.get(at).orElseThrow().value())
+                .isSameAs(written.entry().value())
+                .isSameAs(outcome.returned().get(0).value());
+        assertThat(view.digest()).isEqualTo(digest);
     }
 
     private static byte[] snapshot(Keyspace keyspace) throws IOException {

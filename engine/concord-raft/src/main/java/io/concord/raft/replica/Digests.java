@@ -26,6 +26,11 @@ final class Digests {
         }
     }
 
+    /** Drops the checkpoint that waits for its digest. */
+    void skipNext() {
+        next = null;
+    }
+
     private void begin() {
         var place = next;
         next = null;

@@ -10,6 +10,9 @@ public interface Host {
     /** Runs a long job on another thread. */
     void inBackground(Runnable job);
 
+    /** Waits for the jobs of {@link #inBackground}, so that their memory is free. May return earlier. */
+    default void awaitBackground() {}
+
     /** Runs a short job on the replica's thread, after its present step. */
     void onReplicaThread(Runnable job);
 

@@ -274,6 +274,9 @@ public final class Replica {
         if (piece.message() instanceof Message.SnapshotProgress progress) {
             transfers.onProgress(piece, progress, now);
         } else if (piece.message() instanceof Message.SnapshotChunk chunk && transfers.onChunk(piece, chunk, now)) {
+            // Digests and own snapshots hold the old state, and two states may not fit into the heap.
+            digests.skipNext();
+            host.awaitBackground();
             restore();
             var mark = storage.snapshot();
             if (mark != null) {
