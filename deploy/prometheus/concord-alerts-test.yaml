@@ -317,6 +317,18 @@ tests:
     - exp_labels: {severity: warning, job: concord, instance: n1}
       exp_annotations: {summary: "n1 ends watches because their clients read too slowly."}
 
+- name: the identity provider is down
+  interval: 15s
+  input_series:
+  - {series: 'concord_provider_keys_age_seconds{job="concord",instance="n1"}', values: '0+15x60'}
+  alert_rule_test:
+  - {eval_time: 10m, alertname: ConcordProviderKeysOld, exp_alerts: []}
+  - eval_time: 13m
+    alertname: ConcordProviderKeysOld
+    exp_alerts:
+    - exp_labels: {severity: warning, job: concord, instance: n1}
+      exp_annotations: {summary: "n1 cannot read the keys of the identity provider. Its last keys expire after seven days."}
+
 - name: authentication, certificates and the audit log fail
   interval: 15s
   input_series:

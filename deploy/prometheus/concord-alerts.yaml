@@ -154,6 +154,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot use its new certificate files. It still uses the old certificate."
+      - alert: ConcordProviderKeysOld
+        expr: concord_provider_keys_age_seconds > 600
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read the keys of the identity provider. Its last keys expire after seven days."
       - alert: ConcordTokensSecretMismatch
         expr: concord_tokens_secret_mismatch == 1
         labels: {severity: critical}

@@ -6,7 +6,12 @@ import type { Observed } from "./checkup";
 
 type Finding = Schemas["Finding"];
 
-const TITLES: Record<string, string> = { "round-trip": "Round trip", port: "Cluster port", fsync: "Disk sync" };
+const TITLES: Record<string, string> = {
+  "round-trip": "Round trip",
+  port: "Cluster port",
+  fsync: "Disk sync",
+  "provider-keys": "Provider keys",
+};
 const ICONS = { ok: CircleCheck, warning: TriangleAlert, problem: CircleAlert };
 
 /** A command in advice stands in single quotes. An apostrophe follows a letter. */

@@ -2656,6 +2656,7 @@ paths:
         This node asks the other members for their condition, and judges it with the checks of `bin/concord doctor`.
         It works without a leader. A member that does not answer within a second is reported as a finding.
         Callers share one result for a second, and the checks `port` and `round-trip` can be ten seconds old.
+        The check `provider-keys` covers only this node.
       x-concord-role: concord-reader
       responses:
         '200':
@@ -6853,6 +6854,10 @@ components:
         alarm:
           description: Problem that needs an operator
           type: string
+        providerKeysReadAt:
+          description: When the node last read the keys of the identity provider, in milliseconds since 1970; 0 if it never did, missing without a provider
+          type: integer
+          format: int64
         gaps:
           description: One sentence for each protection that the hosting server lacks, with the line to add; missing for none
           type: array

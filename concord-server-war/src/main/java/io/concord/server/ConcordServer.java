@@ -82,9 +82,15 @@ public class ConcordServer {
             }
             var certificates = NodeCertificates.start(ConfigProvider.getConfig(), read, gauges);
             ends.push(certificates::close);
-            var built = new Node(read, new LibertyHost(read, certificates, metrics, protections));
+            var host = new LibertyHost(read, certificates, metrics, protections);
+            var built = new Node(read, host);
             node = built;
             ends.push(built::close);
+            host.keys().ifPresent(keys -> {
+                ends.push(keys::close);
+                keys.start(read.access().rules().keysRefresh());
+                gauges.providerKeys(keys::readAt);
+            });
             guard(context, protections);
             metrics.begin();
             counts.begin();

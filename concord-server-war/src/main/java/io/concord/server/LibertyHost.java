@@ -5,15 +5,34 @@ import io.concord.server.config.OwnServerReader;
 import io.concord.server.config.ShippedServer;
 import io.concord.server.http.callers.IdentityProvider;
 import io.concord.server.ops.NodeMetrics;
+import io.concord.server.provider.ProviderKeys;
 import io.concord.server.raft.node.RaftNode;
 import io.concord.server.service.NodeDiagnosis;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Gives a node in Open Liberty its JGroups channel, MicroProfile JWT, certificates and metrics. */
-record LibertyHost(NodeConfig config, NodeCertificates ports, NodeMetrics metrics, Protections protections)
+record LibertyHost(
+        NodeConfig config,
+        NodeCertificates ports,
+        NodeMetrics metrics,
+        Protections protections,
+        Optional<ProviderKeys> keys)
         implements NodeHost {
+    LibertyHost(NodeConfig config, NodeCertificates ports, NodeMetrics metrics, Protections protections) {
+        this(
+                config,
+                ports,
+                metrics,
+                protections,
+                OwnServerReader.providerKey(ConfigProvider.getConfig(), protections.server())
+                        .filter(source -> config.access().enabled())
+                        .map(source -> new ProviderKeys(source, config.dataDir(), Clock.systemUTC())));
+    }
+
     @Override
     public RaftNode member(Clock clock, String version, RaftNode.Times times) {
         return new RaftNode(config, clock, version, times);
@@ -21,10 +40,14 @@ record LibertyHost(NodeConfig config, NodeCertificates ports, NodeMetrics metric
 
     @Override
     public IdentityProvider identityProvider() {
-        var key = OwnServerReader.providerKey(ConfigProvider.getConfig(), protections.server());
         return ShippedServer.isRunning()
-                ? IdentityProvider.ofContainer(config.access(), key)
-                : IdentityProvider.ofKey(config.access(), key);
+                ? IdentityProvider.ofContainer(config.access(), keys)
+                : IdentityProvider.ofKey(config.access(), keys);
+    }
+
+    @Override
+    public Optional<Instant> providerKeysReadAt() {
+        return keys.map(ProviderKeys::readAt);
     }
 
     @Override

@@ -233,6 +233,7 @@ public final class Node implements AutoCloseable {
                         syncs,
                         host::certificates,
                         host::gaps,
+                        host::providerKeysReadAt,
                         member.peers(),
                         member.cacheUse()::localHits),
                 new NodeDiagnosis.Allowances(

@@ -8,7 +8,9 @@ import io.concord.server.service.NodeDiagnosis;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.watch.CutReason;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The parts of a node that depend on where it runs: in Open Liberty, or in an application's JVM. */
@@ -43,6 +45,11 @@ public interface NodeHost {
      */
     default List<String> gaps() {
         return List.of();
+    }
+
+    /** Returns when the identity provider's keys were last read; see {@link NodeDiagnosis}. */
+    default Optional<Instant> providerKeysReadAt() {
+        return Optional.empty();
     }
 
     default Meters meters() {

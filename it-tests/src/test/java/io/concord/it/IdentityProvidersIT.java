@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,23 +55,7 @@ class IdentityProvidersIT {
         var node = new FreePorts().nodes(1).get(0);
         try (var programs = new StandIns(root.resolve("programs"));
                 var server = new OwnServer(node, root.resolve("n1"), new OperatorShell(root, programs))) {
-            server.shell.run(List.of(
-                    "cp '" + Clusters.libertyHome() + "/usr/servers/concord/apps/concord-server.war' \"$SERVER/apps/\"",
-                    "cp -R '" + Clusters.projectHome() + "/liberty-config/target/own-liberty/concord' \"$SERVER/\""));
-            var settings = new HashMap<>(settings(root));
-            settings.putAll(Map.of(
-                    "concord.node.id",
-                    "n1",
-                    "concord.cluster.members",
-                    "n1=127.0.0.1:" + node.clusterPort(),
-                    "concord.cluster.bootstrap",
-                    "true",
-                    "concord.data.dir",
-                    root.resolve("data").toString()));
-            var lines =
-                    new StringBuilder("<include location='concord/concord.xml'/><mpMetrics authentication='false'/>");
-            settings.forEach((name, value) -> lines.append("<variable name='%s' value='%s'/>".formatted(name, value)));
-            server.start(lines.toString());
+            server.start(server.installAlone(settings(root)));
             server.awaitStatus("/concord/health/ready", 200);
 
             check(node.endpoint(), "/concord");

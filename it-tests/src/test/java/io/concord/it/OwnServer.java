@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,26 @@ final class OwnServer implements AutoCloseable {
 
     private static String server(String action) {
         return "'" + Clusters.libertyHome().resolve("bin/server") + "' " + action + " own";
+    }
+
+    /** Copies Concord into the server, and returns the lines for a cluster of one member with these further settings. */
+    String installAlone(Map<String, String> more) throws IOException {
+        shell.run(List.of(
+                "cp '" + Clusters.libertyHome() + "/usr/servers/concord/apps/concord-server.war' \"$SERVER/apps/\"",
+                "cp -R '" + Clusters.projectHome() + "/liberty-config/target/own-liberty/concord' \"$SERVER/\""));
+        var settings = new HashMap<>(more);
+        settings.putAll(Map.of(
+                "concord.node.id",
+                "n1",
+                "concord.cluster.members",
+                "n1=127.0.0.1:" + node.clusterPort(),
+                "concord.cluster.bootstrap",
+                "true",
+                "concord.data.dir",
+                directory.resolve("data").toString()));
+        var lines = new StringBuilder("<include location='concord/concord.xml'/><mpMetrics authentication='false'/>");
+        settings.forEach((name, value) -> lines.append("<variable name='%s' value='%s'/>".formatted(name, value)));
+        return lines.toString();
     }
 
     /** Starts the server with these further lines in its {@code server.xml}. */

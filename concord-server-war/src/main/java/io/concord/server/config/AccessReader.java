@@ -70,7 +70,8 @@ final class AccessReader {
                 values.optional(PUBLIC_KEY_ALGORITHM).orElse(ProviderRules.ALGORITHM),
                 Duration.ofSeconds(values.number(ConfigKey.AUTH_TOKEN_LIFETIME_SECONDS_MAX, 60, LIFETIME_SECONDS_MAX)),
                 Duration.ofSeconds(values.number(ConfigKey.AUTH_TOKEN_AGE_SECONDS_MAX, 0, AGE_SECONDS_MAX)),
-                groups());
+                groups(),
+                Duration.ofSeconds(values.number(ConfigKey.AUTH_KEYS_REFRESH_SECONDS, 1, 240)));
     }
 
     private ProviderGroups groups() {
@@ -106,12 +107,9 @@ final class AccessReader {
         }
         values.optional(KEY_LOCATION)
                 .filter(AccessReader::hasByteOrderMark)
-                .ifPresent(
-                        location -> values.problems()
-                                .add(
-                                        KEY_LOCATION + " is '" + location
-                                                + "', which begins with a byte-order mark; Open Liberty"
-                                                + " would refuse every token of the provider. Save the file as UTF-8 without the mark"));
+                .ifPresent(location -> values.problems()
+                        .add(KEY_LOCATION + " is '" + location
+                                + "', which begins with a byte-order mark; save the file as UTF-8 without the mark"));
         values.optional(ISSUER)
                 .filter(issuer -> issuer.startsWith(RESERVED))
                 .ifPresent(issuer -> values.problems()

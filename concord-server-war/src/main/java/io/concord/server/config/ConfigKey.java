@@ -28,6 +28,7 @@ public enum ConfigKey {
     DATA_DIR("concord.data.dir", null),
     AUTH_ENABLED("concord.auth.enabled", "true"),
     AUTH_CLOCK_SKEW_SECONDS("concord.auth.clock-skew-seconds", "30"),
+    AUTH_KEYS_REFRESH_SECONDS("concord.auth.keys-refresh-seconds", "60"),
     AUTH_TOKEN_AGE_SECONDS_MAX("concord.auth.token-age-seconds-max", "0"),
     AUTH_TOKEN_LIFETIME_SECONDS_MAX("concord.auth.token-lifetime-seconds-max", "2678400"),
     AUTH_GROUPS_CLAIMS("concord.auth.groups-claims", null),

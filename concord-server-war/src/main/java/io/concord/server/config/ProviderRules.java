@@ -12,6 +12,7 @@ import java.util.Set;
  * @param lifetimeMax tokens that are valid for longer are refused
  * @param ageMax time after {@code iat} when a token ends even before its {@code exp}; zero for no limit
  * @param groups how a token gets its groups and roles
+ * @param keysRefresh time between two reads of the provider's keys
  */
 public record ProviderRules(
         String issuer,
@@ -19,7 +20,8 @@ public record ProviderRules(
         String algorithm,
         Duration lifetimeMax,
         Duration ageMax,
-        ProviderGroups groups) {
+        ProviderGroups groups,
+        Duration keysRefresh) {
     /** Default of {@code mp.jwt.verify.publickey.algorithm}. */
     static final String ALGORITHM = "RS256";
 
@@ -30,6 +32,6 @@ public record ProviderRules(
     /** Creates rules with the groups of MicroProfile JWT. */
     public ProviderRules(
             String issuer, Set<String> audiences, String algorithm, Duration lifetimeMax, Duration ageMax) {
-        this(issuer, audiences, algorithm, lifetimeMax, ageMax, ProviderGroups.STANDARD);
+        this(issuer, audiences, algorithm, lifetimeMax, ageMax, ProviderGroups.STANDARD, Duration.ofMinutes(1));
     }
 }

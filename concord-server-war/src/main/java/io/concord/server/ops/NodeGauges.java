@@ -148,6 +148,15 @@ public class NodeGauges {
                 alarm -> alarm.getAsBoolean() ? 1 : 0);
     }
 
+    /** Registers the age of the identity provider's keys. */
+    public void providerKeys(Supplier<Instant> readAt) {
+        gauge(
+                readAt,
+                "concord_provider_keys_age_seconds",
+                "Time since this node last read the keys of the identity provider; since 1970 if it never did",
+                watched -> Duration.between(watched.get(), Instant.now()).toMillis() / MILLIS_OF_SECOND);
+    }
+
     /** Registers the time until the certificate of a port expires. */
     public void certificate(String port, Supplier<Optional<Instant>> end) {
         gauge(

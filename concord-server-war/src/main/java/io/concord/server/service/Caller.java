@@ -18,6 +18,7 @@ import io.concord.core.token.TokenId;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
  * @param auditRecord receives what the caller asks for
  * @param reason why the caller makes this request, for the history; empty for none
  * @param name shown to people beside the subject; empty for none
+ * @param providerKeyRemoved whether the key with which the identity provider signed the token is no longer valid
  */
 public record Caller(
         Identity identity,
@@ -37,7 +39,8 @@ public record Caller(
         Optional<Instant> expiresAt,
         AuditRecord auditRecord,
         String reason,
-        String name) {
+        String name,
+        BooleanSupplier providerKeyRemoved) {
     /** Every caller if {@code concord.auth.enabled=false}. */
     public static final Caller ANONYMOUS = new Caller(new Author("", "anonymous"), Set.of(Role.ADMIN));
 
@@ -48,7 +51,7 @@ public record Caller(
 
     /** Creates a caller without an audit record, whose token was not signed by Concord. */
     public Caller(Identity identity, Optional<Token> token, Optional<Instant> expiresAt) {
-        this(identity, token, Optional.empty(), expiresAt, AuditRecord.NONE, "", "");
+        this(identity, token, Optional.empty(), expiresAt, AuditRecord.NONE, "", "", () -> false);
     }
 
     /** Creates a caller without a token. */
@@ -63,23 +66,29 @@ public record Caller(
 
     /** Returns this caller with another audit record. */
     public Caller withAuditRecord(AuditRecord other) {
-        return new Caller(identity, token, key, expiresAt, other, reason, name);
+        return new Caller(identity, token, key, expiresAt, other, reason, name, providerKeyRemoved);
     }
 
     /** Returns this caller with the reason for its request. */
     public Caller withReason(String other) {
-        return new Caller(identity, token, key, expiresAt, auditRecord, Reason.check(other), name);
+        return new Caller(identity, token, key, expiresAt, auditRecord, Reason.check(other), name, providerKeyRemoved);
     }
 
     /** Returns this caller with a token that is valid only while the given key exists. */
     public Caller signedBy(TokenId other) {
-        return new Caller(identity, token, Optional.of(other), expiresAt, auditRecord, reason, name);
+        return new Caller(
+                identity, token, Optional.of(other), expiresAt, auditRecord, reason, name, providerKeyRemoved);
+    }
+
+    /** Returns this caller with a token that is valid until the identity provider removes its key. */
+    public Caller signedByProvider(BooleanSupplier keyRemoved) {
+        return new Caller(identity, token, key, expiresAt, auditRecord, reason, name, keyRemoved);
     }
 
     /** Returns this caller with a name for people. Accepts any text; a blank one or the subject itself is no name. */
     public Caller named(String other) {
         var shown = other.equals(author().subject()) ? "" : AuthorName.of(other);
-        return new Caller(identity, token, key, expiresAt, auditRecord, reason, shown);
+        return new Caller(identity, token, key, expiresAt, auditRecord, reason, shown, providerKeyRemoved);
     }
 
     public Author author() {
@@ -99,6 +108,7 @@ public record Caller(
     /** Returns whether the view shows that the caller's token is revoked, or that the key that signed it was removed. */
     public boolean isRevoked(KeyspaceView view) {
         return view.isRevoked(author(), token)
+                || providerKeyRemoved.getAsBoolean()
                 || (key.isPresent() && view.signingKey(key.get()).isEmpty());
     }
 

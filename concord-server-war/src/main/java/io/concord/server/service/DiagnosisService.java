@@ -6,6 +6,7 @@ import io.concord.core.doctor.StoreFacts;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -26,6 +27,7 @@ public final class DiagnosisService {
             RecentTimes syncs,
             Supplier<List<NodeDiagnosis.Certificate>> certificates,
             Supplier<List<String>> gaps,
+            Supplier<Optional<Instant>> providerKeysReadAt,
             PeerProbe peers,
             LongSupplier localHits) {}
 
@@ -92,6 +94,7 @@ public final class DiagnosisService {
                 instruments.syncs().spread(),
                 instruments.certificates().get(),
                 instruments.gaps().get(),
+                instruments.providerKeysReadAt().get(),
                 peers,
                 store());
     }

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param syncs durations of the log's latest syncs; empty before the first
  * @param certificates of the node's ports
  * @param gaps one sentence for each protection that the hosting server lacks
+ * @param providerKeysReadAt when it last read the identity provider's keys; the epoch if it never did, empty without a provider
  * @param peers the other members
  * @param store the facts about the data that this node has applied
  */
@@ -35,6 +36,7 @@ public record NodeDiagnosis(
         Optional<RecentTimes.Spread> syncs,
         List<Certificate> certificates,
         List<String> gaps,
+        Optional<Instant> providerKeysReadAt,
         List<ProbedPeer> peers,
         StoreFacts store) {
 

@@ -73,7 +73,8 @@ public record SelfReport(
                 found.certificates().stream()
                         .map(one -> new MemberFacts.Certificate(one.port(), one.end()))
                         .toList(),
-                found.gaps());
+                found.gaps(),
+                found.providerKeysReadAt());
     }
 
     private static MemberFacts.Sync sync(RecentTimes.Spread syncs) {

@@ -32,6 +32,10 @@ public final class TokenRefusal extends RequestFailure {
                 + ", with a tolerance of " + clockSkew.toSeconds() + " s (concord.auth.clock-skew-seconds)");
     }
 
+    public String why() {
+        return why;
+    }
+
     /** Adds the expected value if the token's signature has no flaw, and otherwise the flaw. So a stranger learns no setting. */
     public TokenRefusal explained(Supplier<Optional<String>> signatureFlaw) {
         return expected.isEmpty()

@@ -38,6 +38,7 @@ class DiagnosisServiceTest {
                     syncs,
                     () -> List.of(new NodeDiagnosis.Certificate("https", Optional.of(END))),
                     () -> List.of("Add a bell."),
+                    Optional::empty,
                     () -> CompletableFuture.completedFuture(List.of(PEER)),
                     () -> 0),
             ALLOWANCES,

@@ -84,7 +84,9 @@ final class FactsJson {
                 disk(body.getJsonObject("disk")),
                 Optional.ofNullable(body.getJsonObject("sync")).map(FactsJson::sync),
                 body.getJsonArray("certificates").getValuesAs(FactsJson::certificate),
-                body.containsKey("gaps") ? body.getJsonArray("gaps").getValuesAs(JsonString::getString) : List.of());
+                body.containsKey("gaps") ? body.getJsonArray("gaps").getValuesAs(JsonString::getString) : List.of(),
+                Optional.ofNullable(body.getJsonNumber("providerKeysReadAt"))
+                        .map(millis -> Instant.ofEpochMilli(millis.longValue())));
     }
 
     private static StoreFacts store(JsonObject body) {

@@ -95,7 +95,8 @@ class DoctorTest {
                         "0.0 MiB",
                         "10.0 % of 0.0 MiB",
                         "https 365.0 days left",
-                        "cluster 516.0 days left");
+                        "cluster 516.0 days left",
+                        "read 0 ms ago");
     }
 
     @Test
@@ -141,6 +142,7 @@ class DoctorTest {
                         .andThen(change("\"p99Millis\":4.0", "\"p99Millis\":9999.0"))
                         .andThen(change("\"roundTripMillis\":0.8", "\"roundTripMillis\":999.0"))
                         .andThen(change("2027-01-01", "2026-01-02"))
+                        .andThen(change("ReadAt\":" + HealthyMembers.NOW.toEpochMilli(), "ReadAt\":0"))
                         .andThen(change("\"java\":", "\"alarm\":\"differ\",\"java\":"))::apply);
         var cases = Stream.concat(
                 Stream.of(

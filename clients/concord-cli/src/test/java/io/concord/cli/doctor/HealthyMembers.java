@@ -41,7 +41,8 @@ final class HealthyMembers {
                 + "\"freeBytes\":500,\"totalBytes\":1000,\"dataBytes\":300,\"logBytes\":200},\"sync\":{\"count\":1024,"
                 + "\"overMillis\":512000,\"p50Millis\":1.0,\"p99Millis\":4.0,\"maxMillis\":9.0},\"certificates\":["
                 + "{\"port\":\"https\",\"endsAt\":\"2027-01-01T00:00:00Z\"},"
-                + "{\"port\":\"cluster\",\"endsAt\":\"2027-06-01T00:00:00Z\"}],\"peers\":" + peers + "}";
+                + "{\"port\":\"cluster\",\"endsAt\":\"2027-06-01T00:00:00Z\"}],\"providerKeysReadAt\":"
+                + NOW.toEpochMilli() + ",\"peers\":" + peers + "}";
     }
 
     /** Returns the facts of a healthy member. */

@@ -31,6 +31,8 @@ class ThresholdsTest {
                 .contains("concord_log_bytes > " + Thresholds.LOG_BYTES_WARNING + "\n")
                 .contains("concord_store_memory_bytes) / concord_store_memory_bytes_max > "
                         + Thresholds.MEMORY_PERCENT_WARNING / PERCENT + "\n")
+                .contains("concord_provider_keys_age_seconds > " + Thresholds.PROVIDER_KEYS_AGE_WARNING.toSeconds()
+                        + "\n")
                 .contains("concord_certificate_expiry_seconds < " + Thresholds.CERTIFICATE_LEFT_WARNING.toSeconds()
                         + "\n")
                 .contains("concord_certificate_expiry_seconds < " + Thresholds.CERTIFICATE_LEFT_PROBLEM.toSeconds()

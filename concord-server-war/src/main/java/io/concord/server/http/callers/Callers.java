@@ -21,8 +21,8 @@ import java.util.function.Function;
 
 /**
  * Identifies the caller of every request; nothing else does. Each token is verified once, Concord's own tokens here and those of
- * the identity provider by the container. The result is cached until the token expires, for tokens of the provider no longer than
- * five minutes. Fails closed: without a verified token or certificate there is no caller, unless authentication is switched off.
+ * the identity provider by the container. The result is cached until the token expires or its key is removed.
+ * Fails closed: without a verified token or certificate there is no caller, unless authentication is switched off.
  */
 public final class Callers {
     private static final int TOKENS_MAX = 10_000;
@@ -97,6 +97,12 @@ public final class Callers {
             throw new RequestFailure(
                     ErrorCode.UNAUTHORIZED, "the token or certificate of this connection has expired; use another one");
         }
+        if (asking.providerKeyRemoved().getAsBoolean()) {
+            // With this code, clients renew their token.
+            throw new RequestFailure(
+                    ErrorCode.UNAUTHORIZED,
+                    "the key that signed the token of this connection is no longer valid; use another token");
+        }
         asking.admittedTo(log.localView());
         return asking;
     }
@@ -120,7 +126,9 @@ public final class Callers {
         var now = clock.instant();
         var hash = CallerCache.Hash.of(token);
         var known = cache.find(hash, now);
-        if (known == null || known.key().filter(this::isGone).isPresent()) {
+        if (known == null
+                || known.key().filter(this::isGone).isPresent()
+                || known.caller().providerKeyRemoved().getAsBoolean()) {
             known = verify(token, foreign);
             cache.put(hash, known);
         }

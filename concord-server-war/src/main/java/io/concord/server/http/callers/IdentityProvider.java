@@ -1,7 +1,7 @@
 package io.concord.server.http.callers;
 
 import io.concord.server.config.AccessSettings;
-import io.concord.server.config.ProviderKey;
+import io.concord.server.provider.ProviderKeys;
 import io.concord.server.token.CallerCache;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -10,15 +10,15 @@ import java.util.Optional;
 
 /** Verifies the tokens that Concord has not signed. */
 public interface IdentityProvider {
-    /** Returns the provider whose tokens the container verifies with MicroProfile JWT. The key is for {@link SignedTokens}. */
-    static IdentityProvider ofContainer(AccessSettings access, Optional<ProviderKey> key) {
-        var tokens = new ProviderTokens(access, key);
+    /** Returns the provider whose tokens the container verifies with MicroProfile JWT and these keys. */
+    static IdentityProvider ofContainer(AccessSettings access, Optional<ProviderKeys> keys) {
+        var tokens = new ProviderTokens(access, keys);
         return (token, request, response, now) -> tokens.verify(request, response, now);
     }
 
-    /** Returns the provider whose tokens Concord verifies with this key. */
-    static IdentityProvider ofKey(AccessSettings access, Optional<ProviderKey> key) {
-        var tokens = new SignedTokens(access, key);
+    /** Returns the provider whose tokens Concord verifies with these keys. */
+    static IdentityProvider ofKey(AccessSettings access, Optional<ProviderKeys> keys) {
+        var tokens = new SignedTokens(access, keys);
         return (token, request, response, now) -> tokens.verify(token, now);
     }
 

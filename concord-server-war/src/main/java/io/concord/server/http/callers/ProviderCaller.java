@@ -12,17 +12,14 @@ import io.concord.server.service.Caller;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.token.CallerCache;
 import io.concord.server.token.TokenRefusal;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The contents of a verified token of the identity provider. Both verifiers get their caller here. */
 record ProviderCaller(ProviderClaims claims, TokenForm.Times times) {
     private static final long SECONDS_MAX = Limits.TIME_MILLIS_MAX / 1_000;
-
-    /** Longest time that a verified token is cached. The provider may have changed its keys since. */
-    private static final Duration KNOWN_FOR = Duration.ofMinutes(5);
 
     ProviderCaller(String token, TokenForm.Times times) {
         this(new ProviderClaims(TokenForm.claimsOf(token)), times);
@@ -38,11 +35,11 @@ record ProviderCaller(ProviderClaims claims, TokenForm.Times times) {
     }
 
     /** @throws RequestFailure {@link ErrorCode#UNAUTHORIZED} if a claim is past the limits of the store */
-    CallerCache.Known known(AccessSettings access, Instant now) {
-        var end = times.expires().plus(access.clockSkew());
-        var limit = now.plus(KNOWN_FOR);
+    CallerCache.Known known(AccessSettings access, BooleanSupplier keyRemoved) {
         return new CallerCache.Known(
-                caller(access.rules().groups()), Optional.empty(), end.isBefore(limit) ? end : limit);
+                caller(access.rules().groups()).signedByProvider(keyRemoved),
+                Optional.empty(),
+                times.expires().plus(access.clockSkew()));
     }
 
     private Caller caller(ProviderGroups settings) {

@@ -3,82 +3,104 @@ package io.concord.server.http.callers;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
-import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.AsymmetricJWK;
+import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKMatcher;
-import com.nimbusds.jose.jwk.JWKSelector;
-import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyType;
 import com.nimbusds.jose.jwk.KeyUse;
-import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
-import com.nimbusds.jose.jwk.source.JWKSetSource;
-import com.nimbusds.jose.jwk.source.JWKSource;
-import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
-import com.nimbusds.jose.proc.SecurityContext;
-import io.concord.server.config.ProviderKey;
-import java.io.IOException;
-import java.lang.System.Logger.Level;
+import io.concord.server.provider.ProviderKeys;
+import io.concord.server.token.TokenRefusal;
+import java.net.ProtocolException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.file.FileSystemException;
+import java.security.PublicKey;
 import java.text.ParseException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies signatures with the keys of the identity provider, and says why one is not valid. The keys are cached for five minutes, and
- * read again for an unknown key id, at most twice in 30 seconds. Any caller can read the reasons, so they have no address and no key id.
+ * Verifies signatures with the keys of the identity provider, and says why one is not valid. Any caller can read the reasons, so they
+ * have no address and no key id.
  */
 final class ProviderSignatures {
-    private static final System.Logger LOG = System.getLogger(ProviderSignatures.class.getName());
+    private static final String NO_ANSWER = "the provider does not answer";
 
-    private final Source source;
-    private final JWKSource<SecurityContext> keys;
-    private final String setting;
+    private final ProviderKeys keys;
 
-    ProviderSignatures(ProviderKey key) {
-        source = new Source(key);
-        // Refreshing ahead would need a thread.
-        keys = JWKSourceBuilder.create(source).refreshAheadCache(false).build();
-        setting = "mp.jwt.verify.publickey" + (key.isLocation() ? ".location" : "");
+    /** The key that has signed a token. */
+    record Signer(PublicKey key, BooleanSupplier removed) {}
+
+    ProviderSignatures(ProviderKeys keys) {
+        this.keys = keys;
     }
 
-    /** Returns why the signature of a token is not accepted; empty if it is valid. */
-    Optional<String> flaw(String token) {
+    /** @throws TokenRefusal if no current key has signed the token */
+    Signer signer(String token) {
+        var signed = parsed(token).orElseThrow(() -> new TokenRefusal(otherKey()));
+        var tried = keys.current();
+        return find(signed, tried).orElseGet(() -> {
+            boolean answered = keys.refresh();
+            var fresh = keys.current();
+            return (fresh.equals(tried) ? Optional.<Signer>empty() : find(signed, fresh))
+                    .orElseThrow(() -> new TokenRefusal(
+                            fresh.stream().anyMatch(matcher(signed.getHeader())::matches)
+                                    ? otherKey()
+                                    : noKey(answered)));
+        });
+    }
+
+    private static Optional<JWSObject> parsed(String token) {
         try {
-            var signed = JWSObject.parse(token);
-            var header = signed.getHeader();
-            var candidates = keys.get(selector(header), null);
-            for (var key : candidates) {
-                if (key instanceof AsymmetricJWK pair
-                        && signed.verify(
-                                new DefaultJWSVerifierFactory().createJWSVerifier(header, pair.toPublicKey()))) {
-                    return Optional.empty();
-                }
-            }
-            return Optional.of(candidates.isEmpty() ? noKey() : otherKey());
-        } catch (KeySourceException e) {
-            return Optional.of(noKey());
-        } catch (ParseException | JOSEException e) {
-            return Optional.of(otherKey());
+            return Optional.of(JWSObject.parse(token));
+        } catch (ParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Signer> find(JWSObject signed, List<JWK> among) {
+        return among.stream()
+                .filter(matcher(signed.getHeader())::matches)
+                .flatMap(key -> verify(signed, key).stream())
+                .findFirst();
+    }
+
+    private Optional<Signer> verify(JWSObject signed, JWK key) {
+        try {
+            return key instanceof AsymmetricJWK pair
+                            && signed.verify(new DefaultJWSVerifierFactory()
+                                    .createJWSVerifier(signed.getHeader(), pair.toPublicKey()))
+                    ? Optional.of(
+                            new Signer(pair.toPublicKey(), () -> !keys.current().contains(key)))
+                    : Optional.empty();
+        } catch (JOSEException e) {
+            return Optional.empty();
         }
     }
 
     private String otherKey() {
-        return "its signature does not match the key in " + setting + "; another key signed it, or it was changed";
+        return "its signature does not match the key in " + keys.setting()
+                + "; another key signed it, or it was changed";
     }
 
-    private String noKey() {
-        var failure = source.failure;
-        return failure == null
-                ? "no key in " + setting + " has its key id ('kid') and algorithm"
-                : "this node cannot read the keys in " + setting + ": " + kind(failure) + "; its log has the details";
+    private String noKey(boolean answered) {
+        var unreadable = "this node cannot read the keys in " + keys.setting() + ": ";
+        return keys.failure()
+                .map(failure -> unreadable + kind(failure) + "; its log has the details")
+                .orElse(
+                        answered
+                                ? "no key in " + keys.setting() + " has its key id ('kid') and algorithm"
+                                : unreadable + NO_ANSWER);
     }
 
-    private static String kind(IOException failure) {
+    private static String kind(Exception failure) {
+        if (failure instanceof ProtocolException) {
+            return "the provider answers with an error";
+        }
         if (failure instanceof UnknownHostException) {
             return "the host is unknown";
         }
@@ -86,7 +108,7 @@ final class ProviderSignatures {
             return "TLS failed, for example because the certificate is not trusted";
         }
         if (failure instanceof SocketException || failure instanceof SocketTimeoutException) {
-            return "the provider does not answer";
+            return NO_ANSWER;
         }
         return failure instanceof FileSystemException
                 ? "the file is missing or not readable"
@@ -94,39 +116,10 @@ final class ProviderSignatures {
     }
 
     /** Null stands for a key without a use or an id, such as one from PEM. */
-    private static JWKSelector selector(JWSHeader header) {
+    private static JWKMatcher matcher(JWSHeader header) {
         var matcher = new JWKMatcher.Builder()
                 .keyType(KeyType.forAlgorithm(header.getAlgorithm()))
                 .keyUses(KeyUse.SIGNATURE, null);
-        return new JWKSelector((header.getKeyID() == null ? matcher : matcher.keyIDs(header.getKeyID(), null)).build());
-    }
-
-    private static final class Source implements JWKSetSource<SecurityContext> {
-        private final ProviderKey key;
-
-        /** Of the last read; null if it succeeded. It also explains the refusals while no read is allowed. */
-        private volatile @Nullable IOException failure;
-
-        Source(ProviderKey key) {
-            this.key = key;
-        }
-
-        @Override
-        public JWKSet getJWKSet(JWKSetCacheRefreshEvaluator evaluator, long nowMillis, SecurityContext context)
-                throws KeySourceException {
-            try {
-                var read = key.read();
-                failure = null;
-                return read;
-            } catch (IOException e) {
-                failure = e;
-                var from = key.isLocation() ? " from " + key.source() : "";
-                LOG.log(Level.WARNING, "the keys of the identity provider cannot be read" + from + ": " + e);
-                throw new KeySourceException(e);
-            }
-        }
-
-        @Override
-        public void close() {}
+        return (header.getKeyID() == null ? matcher : matcher.keyIDs(header.getKeyID(), null)).build();
     }
 }

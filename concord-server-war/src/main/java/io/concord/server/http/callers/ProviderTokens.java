@@ -1,7 +1,7 @@
 package io.concord.server.http.callers;
 
 import io.concord.server.config.AccessSettings;
-import io.concord.server.config.ProviderKey;
+import io.concord.server.provider.ProviderKeys;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.token.CallerCache;
 import io.concord.server.token.TokenRefusal;
@@ -10,7 +10,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.security.PublicKey;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Optional;
 import org.eclipse.microprofile.jwt.JsonWebToken;
 
@@ -23,13 +25,14 @@ import org.eclipse.microprofile.jwt.JsonWebToken;
  */
 final class ProviderTokens {
     private static final System.Logger LOG = System.getLogger(ProviderTokens.class.getName());
+    private static final String KEY = "mp.jwt.verify.publickey";
 
     private final AccessSettings access;
-    private final SignedTokens reasons;
+    private final SignedTokens signed;
 
-    ProviderTokens(AccessSettings access, Optional<ProviderKey> key) {
+    ProviderTokens(AccessSettings access, Optional<ProviderKeys> keys) {
         this.access = access;
-        this.reasons = new SignedTokens(access, key);
+        this.signed = new SignedTokens(access, keys);
     }
 
     /**
@@ -41,23 +44,32 @@ final class ProviderTokens {
         var raw = BearerToken.of(request);
         if (BearerToken.isPassword(request)) {
             // The container reads only bearer tokens.
-            return reasons.verify(raw, now);
+            return signed.verify(raw, now);
         }
         // Runs before the container, which parses leniently and fails on some of the tokens that this check refuses.
-        var times = reasons.checkForm(raw, now);
+        var times = signed.checkForm(raw, now);
+        var signer = signed.signer(raw);
         // The container can be set to take its token from a cookie. Only the token that it has verified may be read.
-        if (!isAuthenticated(request, response)
+        if (!isAuthenticated(request, response, signer.key())
                 || !(request.getUserPrincipal() instanceof JsonWebToken token)
                 || !raw.equals(token.getRawToken())) {
-            throw new TokenRefusal(
-                    reasons.signatureFlaw(raw)
-                            .orElse(
-                                    "Open Liberty refuses it, although issuer, audience and signature are right; if the key in mp.jwt.verify.publickey.location has changed, restart the node"));
+            throw new TokenRefusal("Open Liberty refuses it, although issuer, audience and signature are right");
         }
-        return new ProviderCaller(raw, times).known(access, now);
+        return new ProviderCaller(raw, times).known(access, signer.removed());
     }
 
-    private static boolean isAuthenticated(HttpServletRequest request, HttpServletResponse response) {
+    /**
+     * Lets the container verify the token with this key. It reads MicroProfile Config for each token and prefers a key to a location,
+     * so it never contacts the provider. Only the first request with a rightly signed token takes the lock.
+     */
+    private static synchronized boolean isAuthenticated(
+            HttpServletRequest request, HttpServletResponse response, PublicKey key) {
+        // Justification: global state, because /metrics is another application, which would not see a ConfigSource of
+        // this one.
+        var before = System.setProperty(
+                KEY,
+                "-----BEGIN PUBLIC KEY-----\n" + Base64.getEncoder().encodeToString(key.getEncoded())
+                        + "\n-----END PUBLIC KEY-----");
         try {
             return request.authenticate(new Discarded(response));
         } catch (IOException | ServletException | RuntimeException e) {
@@ -66,6 +78,12 @@ final class ProviderTokens {
                     Level.WARNING,
                     "the container could not verify a token: " + e.getClass().getName());
             return false;
+        } finally {
+            if (before == null) {
+                System.clearProperty(KEY);
+            } else {
+                System.setProperty(KEY, before);
+            }
         }
     }
 }

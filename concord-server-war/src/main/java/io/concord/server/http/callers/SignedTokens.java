@@ -1,7 +1,7 @@
 package io.concord.server.http.callers;
 
 import io.concord.server.config.AccessSettings;
-import io.concord.server.config.ProviderKey;
+import io.concord.server.provider.ProviderKeys;
 import io.concord.server.token.CallerCache;
 import io.concord.server.token.TokenRefusal;
 import java.time.Instant;
@@ -9,24 +9,21 @@ import java.util.Optional;
 
 /**
  * Verifies the tokens of the identity provider without the container. An operator's own Open Liberty would write a refused token to
- * its log. In the shipped server this class verifies passwords of Basic, and explains the container's refusals.
+ * its log. In the shipped server this class verifies passwords of Basic, and finds the key for the container.
  */
 final class SignedTokens {
     private final AccessSettings access;
     private final Optional<ProviderSignatures> signatures;
 
-    SignedTokens(AccessSettings access, Optional<ProviderKey> key) {
+    SignedTokens(AccessSettings access, Optional<ProviderKeys> keys) {
         this.access = access;
-        this.signatures = key.map(ProviderSignatures::new);
+        this.signatures = keys.map(ProviderSignatures::new);
     }
 
     /** @throws io.concord.server.service.RequestFailure if the token is not accepted */
     CallerCache.Known verify(String token, Instant now) {
         var times = checkForm(token, now);
-        signatureFlaw(token).ifPresent(flaw -> {
-            throw new TokenRefusal(flaw);
-        });
-        return new ProviderCaller(token, times).known(access, now);
+        return new ProviderCaller(token, times).known(access, signer(token).removed());
     }
 
     /** Checks everything except the signature. */
@@ -38,10 +35,19 @@ final class SignedTokens {
         }
     }
 
-    /** Returns why the signature is not accepted; empty if it is valid. */
-    Optional<String> signatureFlaw(String token) {
-        return signatures.isPresent()
-                ? signatures.get().flaw(token)
-                : Optional.of("mp.jwt.verify.publickey.location is not set");
+    /** @throws TokenRefusal if no current key of the provider has signed the token */
+    ProviderSignatures.Signer signer(String token) {
+        return signatures
+                .orElseThrow(() -> new TokenRefusal("mp.jwt.verify.publickey.location is not set"))
+                .signer(token);
+    }
+
+    private Optional<String> signatureFlaw(String token) {
+        try {
+            signer(token);
+            return Optional.empty();
+        } catch (TokenRefusal refusal) {
+            return Optional.of(refusal.why());
+        }
     }
 }

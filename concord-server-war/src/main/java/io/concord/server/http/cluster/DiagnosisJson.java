@@ -32,6 +32,7 @@ final class DiagnosisJson {
                 .add("peers", peers);
         found.failure().ifPresent(failure -> object.add("failure", failure));
         found.alarm().ifPresent(alarm -> object.add("alarm", alarm));
+        found.providerKeysReadAt().ifPresent(time -> object.add("providerKeysReadAt", time.toEpochMilli()));
         found.syncs().ifPresent(syncs -> object.add("sync", described(syncs)));
         if (!found.store().equals(StoreFacts.NONE)) {
             object.add("store", described(found.store()));

@@ -108,7 +108,9 @@ final class SelfReportFormat {
                 new Disk(in.i64(), in.i64(), in.i64()),
                 optional(in, () -> sync(in)),
                 list(in.u16(), () -> certificate(in)),
-                list(in.u16(), in::string));
+                list(in.u16(), in::string),
+                // The age of the provider's keys is not sent: released members refuse a longer report.
+                Optional.empty());
     }
 
     private static Sync sync(ByteReader in) {

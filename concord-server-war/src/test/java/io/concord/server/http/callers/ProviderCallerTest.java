@@ -76,7 +76,8 @@ class ProviderCallerTest {
     }
 
     private static Caller caller(ProviderGroups groups, String claims) {
-        var rules = new ProviderRules("i", Set.of("a"), "RS256", Duration.ofDays(1), Duration.ZERO, groups);
+        var rules = new ProviderRules(
+                "i", Set.of("a"), "RS256", Duration.ofDays(1), Duration.ZERO, groups, Duration.ofMinutes(1));
         var access = new AccessSettings(
                 true, true, rules, Duration.ZERO, Optional.empty(), PathAccess.READER, PathAccess.READER);
         var token = Stream.of(
@@ -86,7 +87,7 @@ class ProviderCallerTest {
                         .encodeToString(part.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
                 .collect(Collectors.joining("."));
         return new ProviderCaller(token, ProviderCaller.checkForm(access, token, NOW))
-                .known(access, NOW)
+                .known(access, () -> false)
                 .caller();
     }
 }

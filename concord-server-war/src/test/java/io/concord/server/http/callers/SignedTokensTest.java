@@ -19,6 +19,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.concord.server.config.AccessSettings;
 import io.concord.server.config.ProviderKey;
 import io.concord.server.config.ProviderRules;
+import io.concord.server.provider.ProviderKeys;
 import io.concord.server.service.Caller;
 import io.concord.server.token.TokenRefusal;
 import java.io.IOException;
@@ -29,10 +30,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +46,17 @@ class SignedTokensTest {
 
     private final ECKey key = new ECKeyGenerator(Curve.P_256).keyID("first").generate();
 
-    SignedTokensTest() throws JOSEException {}
+    private final List<ProviderKeys> owners = new ArrayList<>();
+    private final Path data;
+
+    SignedTokensTest(@TempDir Path data) throws JOSEException {
+        this.data = data;
+    }
+
+    @AfterEach
+    void close() {
+        owners.forEach(ProviderKeys::close);
+    }
 
     @Test
     void the_key_may_have_every_format_of_microprofile_jwt(@TempDir Path directory) throws Exception {
@@ -141,7 +154,10 @@ class SignedTokensTest {
                 .hasMessageContaining("PEM, JWK or JWKS");
     }
 
-    private static SignedTokens tokens(ProviderKey source) {
+    private SignedTokens tokens(ProviderKey source) {
+        var keys = new ProviderKeys(source, data, () -> NOW);
+        owners.add(keys);
+        keys.start(Duration.ofDays(1));
         var standard = AccessSettings.STANDARD;
         var rules = new ProviderRules(ISSUER, Set.of("concord"), "ES256", Duration.ofDays(1), Duration.ZERO);
         return new SignedTokens(
@@ -153,7 +169,7 @@ class SignedTokensTest {
                         Optional.empty(),
                         standard.metrics(),
                         standard.openapi()),
-                Optional.of(source));
+                Optional.of(keys));
     }
 
     private static Caller caller(SignedTokens tokens, String token) {

@@ -30,6 +30,7 @@ class DiagnosisJsonTest {
                         syncs,
                         List.of(new NodeDiagnosis.Certificate("cluster", end)),
                         List.of(gaps),
+                        Optional.empty(),
                         List.of(peer),
                         StoreFacts.NONE))
                 .build();

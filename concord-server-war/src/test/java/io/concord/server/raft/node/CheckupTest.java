@@ -143,6 +143,7 @@ class CheckupTest {
                         new RecentTimes(System::nanoTime),
                         () -> certificates,
                         () -> List.of(gaps),
+                        Optional::empty,
                         node.peers(),
                         () -> 0),
                 new NodeDiagnosis.Allowances(Duration.ofSeconds(1), Duration.ofSeconds(30)),

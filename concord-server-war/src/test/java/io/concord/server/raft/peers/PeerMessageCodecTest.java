@@ -61,7 +61,8 @@ class PeerMessageCodecTest {
                         new MemberFacts.Disk(-1, 8, 6),
                         Optional.of(new MemberFacts.Sync(9, Duration.ofMinutes(8), 0.5, 1.5, 2.5)),
                         List.of(new MemberFacts.Certificate("https", Optional.of(now.plusSeconds(60)))),
-                        List.of("Add a bell.")),
+                        List.of("Add a bell."),
+                        Optional.empty()),
                 List.of(new MemberFacts.Peer("n3", "h3:7800", Optional.of("open"), Optional.of(0.8), Optional.of(-7L))),
                 new Traffic.Counts(
                         1, 2, 3, 4, LongStream.range(0, Traffic.BUCKETS).boxed().toList()));

@@ -34,6 +34,8 @@ public enum Check {
     NAMESPACE,
     /** Time until the certificate of a port expires. */
     CERTIFICATE,
+    /** Time since a member last read the keys of the identity provider. */
+    PROVIDER_KEYS,
     /** Whether the server that hosts a member lacks a protection. Only a problem is reported. */
     PROTECTION,
     /** Versions of Concord and Java that the members run. */

@@ -1,11 +1,12 @@
 package io.concord.core.doctor;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks what one member reports about itself: its state, fsync, disk, log, memory, certificates and protections. */
+/** Checks what one member reports about itself: its state, fsync, disk, log, memory, certificates, keys and protections. */
 final class ConditionChecks {
     private static final double PERCENT = 100;
 
@@ -18,6 +19,7 @@ final class ConditionChecks {
                         condition.sync().stream().map(sync -> fsync(member, sync)),
                         Stream.of(disk(member), log(member), memory(member, store.evictableBytes())),
                         condition.certificates().stream().map(certificate -> certificate(member, certificate)),
+                        condition.providerKeysReadAt().stream().map(readAt -> providerKeys(member, readAt)),
                         protection(member).stream())
                 .flatMap(findings -> findings);
     }
@@ -121,6 +123,21 @@ final class ConditionChecks {
                 "find large namespaces with 'concord namespace list'. Make caches evictable, delete entries,"
                         + " set a time to live or limits, or give"
                         + " all members more memory, one at a time. At 100 %, writes that need more memory are refused (507)");
+    }
+
+    private static Finding providerKeys(MemberFacts member, Instant readAt) {
+        var now = member.condition().now();
+        var age = readAt.isAfter(now) ? Duration.ZERO : Duration.between(readAt, now);
+        return new Finding(
+                Check.PROVIDER_KEYS,
+                Subject.of(member.id()),
+                Verdict.above(age, Thresholds.PROVIDER_KEYS_AGE_WARNING, Thresholds.PROVIDER_KEYS_AGE_PROBLEM),
+                readAt.equals(Instant.EPOCH)
+                        ? Measure.words("never read")
+                        : Measure.words("read " + Measure.time(age) + " ago"),
+                "its log says why it cannot read mp.jwt.verify.publickey.location. It misses new and removed keys,"
+                        + " and refuses the provider's tokens unless it has read the keys in the last "
+                        + Thresholds.PROVIDER_KEYS_AGE_MAX.toDays() + " days");
     }
 
     private static Optional<Finding> protection(MemberFacts member) {

@@ -89,6 +89,7 @@ public record MemberFacts(
      * @param failure why it has stopped itself; empty if it has not
      * @param alarm what an operator must look at; empty if there is nothing
      * @param gaps one sentence for each protection that its hosting server lacks, with the line to add
+     * @param providerKeysReadAt when it last read the identity provider's keys; the epoch if it never did, empty if it reports none
      */
     public record Condition(
             String java,
@@ -100,7 +101,8 @@ public record MemberFacts(
             Disk disk,
             Optional<Sync> sync,
             List<Certificate> certificates,
-            List<String> gaps) {}
+            List<String> gaps,
+            Optional<Instant> providerKeysReadAt) {}
 
     /** The disk of the data directory, in bytes; -1 if the system does not report a size. */
     public record Disk(long freeBytes, long totalBytes, long logBytes) {}

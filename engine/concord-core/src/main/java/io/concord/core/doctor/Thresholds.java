@@ -54,5 +54,14 @@ public final class Thresholds {
     /** Also in alert ConcordCertificateNearlyEnded. Long enough for a long weekend. */
     public static final Duration CERTIFICATE_LEFT_PROBLEM = Duration.ofDays(3);
 
+    /** Also in alert ConcordProviderKeysOld. Several reads in a row have failed. */
+    public static final Duration PROVIDER_KEYS_AGE_WARNING = Duration.ofMinutes(10);
+
+    /** A node uses the last keys of the identity provider for so long. */
+    public static final Duration PROVIDER_KEYS_AGE_MAX = Duration.ofDays(7);
+
+    /** Leaves several days until the keys expire. */
+    public static final Duration PROVIDER_KEYS_AGE_PROBLEM = Duration.ofDays(1);
+
     private Thresholds() {}
 }

@@ -86,6 +86,13 @@ class ExaminationTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"-1,OK", "600,OK", "601,WARNING", "86401,PROBLEM"})
+    void the_keys_of_the_provider_are_judged_by_their_age(long seconds, Verdict verdict) {
+        assertThird(
+                member -> member.keysReadAt = member.keysReadAt.minusSeconds(seconds), Check.PROVIDER_KEYS, verdict);
+    }
+
+    @ParameterizedTest
     @CsvSource({"150,OK", "149,WARNING", "50,WARNING", "49,PROBLEM", "-1,WARNING"})
     void a_disk_is_judged_by_its_free_share(long bytes, Verdict verdict) {
         assertThird(member -> member.freeBytes = bytes, Check.DISK, verdict);

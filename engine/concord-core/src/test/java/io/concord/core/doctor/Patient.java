@@ -39,6 +39,7 @@ final class Patient {
     double syncMaxMillis = 9;
     Optional<Instant> httpsEnd = Optional.of(NOW.plus(Duration.ofDays(365)));
     Optional<Instant> clusterEnd = httpsEnd;
+    Instant keysReadAt = NOW;
     List<String> gaps = List.of();
 
     private final String id;
@@ -83,7 +84,8 @@ final class Patient {
                 new Disk(freeBytes, 1_000, logBytes),
                 Optional.of(new Sync(1_024, Duration.ofSeconds(512), 1, syncP99Millis, syncMaxMillis)),
                 List.of(new Certificate("https", httpsEnd), new Certificate("cluster", clusterEnd)),
-                gaps);
+                gaps,
+                Optional.of(keysReadAt));
         return new MemberFacts(endpoint, clocks, view, condition, List.copyOf(peers.values()));
     }
 }
