@@ -27,7 +27,7 @@ final class KeyDownload {
         connection.setUseCaches(false);
         connection.setRequestProperty("Accept", "application/json, */*");
         try {
-            int status = status(connection);
+            int status = status(connection, endNanos);
             var target = String.valueOf(connection.getHeaderField("Location"));
             // The JDK follows only redirects that keep the scheme.
             if (status / 100 == 3 && uri.getScheme().equalsIgnoreCase("http") && target.startsWith("https://")) {
@@ -43,11 +43,14 @@ final class KeyDownload {
     }
 
     /** The read timeout alone would not end headers that arrive slowly. */
-    private static int status(HttpURLConnection connection) throws IOException {
+    private static int status(HttpURLConnection connection, long endNanos) throws IOException {
         var cut = CompletableFuture.runAsync(
                 connection::disconnect, CompletableFuture.delayedExecutor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
         try {
             return connection.getResponseCode();
+        } catch (IOException e) {
+            requireTime(endNanos);
+            throw e;
         } finally {
             cut.cancel(false);
         }
@@ -61,10 +64,14 @@ final class KeyDownload {
             if (body.size() > BYTES_MAX) {
                 throw new IOException("the answer has more than " + BYTES_MAX + " bytes");
             }
-            if (System.nanoTime() - endNanos > 0) {
-                throw new SocketTimeoutException("the answer takes more than " + TIMEOUT_MILLIS + " ms");
-            }
+            requireTime(endNanos);
         }
         return new String(SavedText.unmarked(body.toByteArray()), StandardCharsets.UTF_8);
+    }
+
+    private static void requireTime(long endNanos) throws SocketTimeoutException {
+        if (System.nanoTime() - endNanos > 0) {
+            throw new SocketTimeoutException("the answer takes more than " + TIMEOUT_MILLIS + " ms");
+        }
     }
 }

@@ -33,6 +33,11 @@ final class ProviderTokens {
     ProviderTokens(AccessSettings access, Optional<ProviderKeys> keys) {
         this.access = access;
         this.signed = new SignedTokens(access, keys);
+        if (keys.isPresent()) {
+            // The container examines tokens for /metrics before Concord does. Without this property it would fetch keys
+            // for them.
+            System.setProperty(KEY, "{\"keys\":[]}");
+        }
     }
 
     /**
@@ -66,7 +71,7 @@ final class ProviderTokens {
             HttpServletRequest request, HttpServletResponse response, PublicKey key) {
         // Justification: global state, because /metrics is another application, which would not see a ConfigSource of
         // this one.
-        var before = System.setProperty(
+        System.setProperty(
                 KEY,
                 "-----BEGIN PUBLIC KEY-----\n" + Base64.getEncoder().encodeToString(key.getEncoded())
                         + "\n-----END PUBLIC KEY-----");
@@ -78,12 +83,6 @@ final class ProviderTokens {
                     Level.WARNING,
                     "the container could not verify a token: " + e.getClass().getName());
             return false;
-        } finally {
-            if (before == null) {
-                System.clearProperty(KEY);
-            } else {
-                System.setProperty(KEY, before);
-            }
         }
     }
 }
