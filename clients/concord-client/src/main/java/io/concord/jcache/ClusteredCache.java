@@ -9,7 +9,6 @@ import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.VersionedValue;
 import io.concord.jcache.operation.Call;
-import io.concord.jcache.operation.ClusteredResults;
 import io.concord.jcache.operation.Conditions;
 import io.concord.jcache.operation.EntryState;
 import io.concord.jcache.operation.LocalReads;

@@ -1,11 +1,9 @@
 package io.concord.jcache.operation;
 
 import io.concord.jcache.management.CacheStatistics;
-import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The components that the operations of one cache use.
@@ -27,13 +25,11 @@ public record CacheWiring<K, V>(
 
     /** Returns a copy for an operation that treats an undecodable value as a miss, whatever the setting. */
     public CacheWiring<K, V> withUnreadableAsMiss() {
-        var misses = store.withUnreadableAsMiss();
-        return new CacheWiring<>(arguments, misses, expiry, loader, writer, lanes, statistics, delivered, timeout);
+        return with(store.withUnreadableAsMiss());
     }
 
-    CacheWiring<K, V> withoutStatistics() {
-        return new CacheWiring<>(
-                arguments, store, expiry, loader, writer, lanes, new CacheStatistics(), delivered, timeout);
+    CacheWiring<K, V> with(EntryStore<K, V> other) {
+        return new CacheWiring<>(arguments, other, expiry, loader, writer, lanes, statistics, delivered, timeout);
     }
 
     /** Warns if the expiry policy sends every read to the cluster. */
@@ -43,20 +39,5 @@ public record CacheWiring<K, V>(
             expiry.warnOnce("near-cache has no effect on cache '" + store.namespace()
                     + "': with a time to idle or a custom expiry policy, each read goes to the cluster");
         }
-    }
-
-    CacheWiring<K, V> expecting(@Nullable Type resultType) {
-        return resultType == null
-                ? this
-                : new CacheWiring<>(
-                        arguments,
-                        store.expecting(resultType),
-                        expiry,
-                        loader,
-                        writer,
-                        lanes,
-                        statistics,
-                        delivered,
-                        timeout);
     }
 }

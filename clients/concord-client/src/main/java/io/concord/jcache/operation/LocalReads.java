@@ -34,7 +34,7 @@ public final class LocalReads<V> {
 
     // Justification: the value comes from the codec of this cache.
     @SuppressWarnings("unchecked")
-    @Nullable V get(@Nullable Object key, Predicate<Key> usable, Supplier<@Nullable Type> resultType) {
+    public @Nullable V get(@Nullable Object key, Predicate<Key> usable, Supplier<@Nullable Type> resultType) {
         if (copies == null || key == null) {
             return null;
         }

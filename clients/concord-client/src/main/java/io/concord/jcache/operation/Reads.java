@@ -46,14 +46,21 @@ public record Reads<K, V>(Call<K, V> call) {
 
     CompletionStage<EntryState<V>> get(K key, Key name) {
         long since = System.nanoTime();
-        return accessed(name).thenCompose(state -> {
-            if (state.isPresent() && call.wiring().store().near() instanceof LocalCopies copies && looks()) {
-                copies.alias(name, key);
-            }
+        return uncounted(key, name).thenCompose(state -> {
             call.wiring().statistics().get(state.isPresent(), since);
             return state.isPresent() || !call.wiring().loader().onMiss()
                     ? CompletableFuture.completedFuture(state)
                     : call.first(() -> loaded(key, state));
+        });
+    }
+
+    /** Returns the entry without the loader and the statistics. */
+    CompletionStage<EntryState<V>> uncounted(K key, Key name) {
+        return accessed(name).thenApply(state -> {
+            if (state.isPresent() && call.wiring().store().near() instanceof LocalCopies copies && looks()) {
+                copies.alias(name, key);
+            }
+            return state;
         });
     }
 

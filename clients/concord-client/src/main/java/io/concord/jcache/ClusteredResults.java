@@ -1,4 +1,4 @@
-package io.concord.jcache.operation;
+package io.concord.jcache;
 
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CachedResults;
@@ -8,6 +8,11 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.near.NearCache;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.Caller;
+import io.concord.jcache.operation.CallerThread;
+import io.concord.jcache.operation.LocalReads;
+import io.concord.jcache.operation.ResultEntries;
 import io.concord.jcache.result.Resends;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore.Filled;
@@ -30,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Connects the callers of cached methods to {@link ResultState}: encodes their keys and lets their threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-public final class ClusteredResults implements CachedResults {
+final class ClusteredResults implements CachedResults {
     private final ConcordCache<Object, Object> cache;
     private final Caller steps;
     private final ResultPolicy policy;
@@ -43,7 +48,7 @@ public final class ClusteredResults implements CachedResults {
     private final Supplier<@Nullable Type> checkedType;
 
     /** @param background a call whose steps run on the threads of the cache manager */
-    public ClusteredResults(
+    ClusteredResults(
             ConcordCache<Object, Object> cache,
             Call<Object, Object> background,
             LocalReads<Object> local,

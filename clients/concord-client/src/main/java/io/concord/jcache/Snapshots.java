@@ -1,4 +1,4 @@
-package io.concord.jcache.operation;
+package io.concord.jcache;
 
 import io.concord.core.model.Key;
 import io.concord.core.model.Value;

@@ -1,0 +1,188 @@
+package io.concord.jcache.operation;
+
+import io.concord.core.model.Expiry;
+import io.concord.core.model.Key;
+import io.concord.core.model.Precondition;
+import io.concord.core.model.Tags;
+import io.concord.core.model.Value;
+import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.result.ResultStore.Confirmation;
+import io.concord.jcache.result.ResultStore.Filled;
+import io.concord.jcache.result.ResultStore.Look;
+import io.concord.jcache.result.ResultStore.Slot;
+import io.concord.jcache.result.ResultStore.Turn;
+import io.concord.jcache.result.Scope;
+import java.lang.reflect.Type;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One entry in the cluster, as one call of a cached method uses it. Reads run on the caller's executor. Writes run in the
+ * background, so they continue if the caller is interrupted.
+ */
+record ResultSlot(
+        ResultEntries entries,
+        Object key,
+        Key name,
+        Caller caller,
+        @Nullable Type resultType) implements Slot {
+    @Override
+    public Scope scope() {
+        return new Scope.One(name);
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return caller.isWaiting();
+    }
+
+    /** Asks for the type each time: a read may have waited for a fill, which has found that the type cannot be checked. */
+    private EntryStore<Object, Object> typed() {
+        return wiring().store().expecting(entries.checked(resultType));
+    }
+
+    private CacheWiring<Object, Object> wiring() {
+        return background().wiring();
+    }
+
+    private Call<Object, Object> background() {
+        return entries.background();
+    }
+
+    private Call<Object, Object> reader() {
+        return new Call<>(wiring().with(typed()), caller);
+    }
+
+    @Override
+    public CompletionStage<Look> read() {
+        var reads = new Reads<>(reader());
+        var found = entries.readsThrough()
+                ? reads.get(entries.stored(key), name)
+                : reads.uncounted(entries.stored(key), name);
+        return found.thenApply(state -> new Look(state.value(), Turn.UNDECIDED));
+    }
+
+    /** The claim is the only request, unless a read does more than ask the cluster. */
+    @Override
+    public CompletionStage<Look> claim(long loader, int millis) {
+        entries.requireOpen();
+        if (entries.readsThrough()) {
+            return read();
+        }
+        if (entries.stamp() != 0 && wiring().store().near().isOff() && new Reads<>(background()).looks()) {
+            return claimed(loader, millis);
+        }
+        return read().thenCompose(look -> look.value() != null || entries.stamp() == 0
+                ? CompletableFuture.completedFuture(look)
+                : claimed(loader, millis));
+    }
+
+    private CompletionStage<Look> claimed(long loader, int millis) {
+        return reader().access()
+                .claim(name, loader, millis)
+                .thenApply(found -> found.map(
+                                state -> new Look(state.value(), state.revision() == 0 ? Turn.MINE : Turn.UNDECIDED))
+                        .orElseGet(() -> new Look(null, Turn.ANOTHERS)))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof RefusedException
+                        ? read()
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    @Override
+    public void release(long loader) {
+        lenient().claim(name, loader, 0);
+    }
+
+    @Override
+    public CompletionStage<Filled> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
+        var content = background()
+                .encoded(
+                        name,
+                        entries.stored(key),
+                        value,
+                        Tags.of(tags),
+                        resultType == null ? Object.class : resultType);
+        if (replacing
+                && (stamp == 0
+                        || wiring().writer().isConfigured()
+                        || !wiring().expiry().isFixed())) {
+            return put(value, content).thenApply(put -> new Filled(true, null));
+        }
+        long since = System.nanoTime();
+        var expiry = wiring().expiry().forCreation();
+        if (expiry.isEmpty()) {
+            return CompletableFuture.completedFuture(new Filled(false, null));
+        }
+        var fill = new Step.Fill(content, expiry.get(), stamp);
+        var access = lenient();
+        return background()
+                .onceNotified(access.fill(name, fill, replacing ? Precondition.none() : Precondition.absent())
+                        .thenCompose(written -> isUndecodable(written)
+                                ? access.fill(name, fill, written.before().unchanged())
+                                        .thenApply(replaced -> {
+                                            distrustTypeUnlessFits(content.value());
+                                            return replaced;
+                                        })
+                                : CompletableFuture.completedFuture(written))
+                        .thenApply(written -> {
+                            if (!written.changed()) {
+                                return Done.unchanged(
+                                        new Filled(false, written.before().value()));
+                            }
+                            wiring().writer().write(entries.stored(key), value);
+                            wiring().statistics().puts(1, since);
+                            return new Done<>(new Filled(true, null), written.revision());
+                        }));
+    }
+
+    /** Treats an undecodable value as a miss, so that a fill can replace it. */
+    private EntryStore.Access<Object, Object> lenient() {
+        return typed().withUnreadableAsMiss()
+                .on(background().where(), background().timeout());
+    }
+
+    private void distrustTypeUnlessFits(Value loaded) {
+        var store = typed().withUnreadableAsMiss();
+        if (store.resultType() != null && store.decoded(name, loaded) == null) {
+            entries.distrust(store.resultType());
+        }
+    }
+
+    private static boolean isUndecodable(Written<?> written) {
+        return !written.changed()
+                && written.before().revision() != 0
+                && !written.before().isPresent();
+    }
+
+    @Override
+    public CompletionStage<Confirmation> put(Object value, Set<String> tags) {
+        return put(value, background().encoded(name, entries.stored(key), value, Tags.of(tags), resultType));
+    }
+
+    private CompletionStage<Confirmation> put(Object value, Content content) {
+        return new Writes<>(background())
+                .put(new Writes.Encoded<>(entries.stored(key), name, content), value)
+                .thenApply(done -> confirmation(content, new AtomicLong(done.revision())));
+    }
+
+    /** Follows its own revisions, because an outer transaction confirms a put again. */
+    private Confirmation confirmation(Content content, AtomicLong revision) {
+        return () -> background()
+                .access()
+                .put(name, content, Precondition.revisionIn(revision.get()), Expiry.kept(), false)
+                .thenApply(again -> {
+                    if (again.changed()) {
+                        revision.set(again.revision());
+                    }
+                    return again.changed();
+                });
+    }
+
+    @Override
+    public CompletionStage<Boolean> remove() {
+        return new Removals<>(background()).removeNamed(entries.stored(key), name);
+    }
+}
