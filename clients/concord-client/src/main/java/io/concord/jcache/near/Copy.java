@@ -11,21 +11,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One revision of an entry in memory, or its absence. Hits update the counters without a lock; a lost update does no harm. */
-public final class Copy {
-    private static final int ROUNDS_MAX = 3;
+public final class Copy extends EvictionOrder.Item {
     /** Estimated size of the objects around a key and a value. */
     private static final int OVERHEAD_BYTES = 200;
 
     private static final Object MUTABLE = new Object();
 
     final Key key;
-    final int fingerprint;
     volatile Found found;
     volatile @Nullable Loan loan;
     /** The application's key, if it is immutable. */
     volatile @Nullable Object alias;
-    /** How often the copy is spared from eviction. */
-    int rounds;
     /** The reads from the cluster that have found this revision, since the last recall. */
     int reads;
     /** The hits of the present loan, up to {@link Caution#HITS_MIN}. */
@@ -41,9 +37,9 @@ public final class Copy {
     private record Decoded(@Nullable Type type, Object value) {}
 
     Copy(Key key, Found found, NearEntries owner) {
+        super(key.fingerprint());
         this.owner = owner;
         this.key = key;
-        this.fingerprint = key.fingerprint();
         this.found = found;
     }
 
@@ -78,12 +74,6 @@ public final class Copy {
         long expansion =
                 ValueSizes.uncompressedBytes(entry, value) - entry.value().size();
         return expansion <= 0 || owner.expand(this, expansion);
-    }
-
-    void used() {
-        if (rounds < ROUNDS_MAX) {
-            rounds++;
-        }
     }
 
     /** Returns the revision of the entry; 0 if it is absent. */

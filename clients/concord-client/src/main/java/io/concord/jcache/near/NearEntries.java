@@ -22,7 +22,7 @@ final class NearEntries {
     private final NearLimits limits;
     private final Map<Key, Copy> kept = new ConcurrentHashMap<>();
     private final Map<Object, Copy> byAlias = new ConcurrentHashMap<>();
-    private final EvictionOrder order = new EvictionOrder();
+    private final EvictionOrder<Copy> order = new EvictionOrder<>();
     private final Map<Key, Reads> underWay = new HashMap<>();
     private long bytes;
 

@@ -1,0 +1,276 @@
+package io.concord.jcache.local;
+
+import io.concord.core.model.Key;
+import io.concord.jcache.near.EvictionOrder;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bounded values of one local cache, by the application's keys. Reads take no lock, and writes share one. Invalidations call no
+ * method of a key, so they also remove an entry whose key the application has changed.
+ */
+final class LocalMap {
+    /** About 73 years. Longer times count as none, so differences of times cannot overflow. */
+    private static final long NEVER_NANOS = Long.MAX_VALUE / 4;
+
+    /** Keeps the callers of a popular entry from all writing to it. An idle entry can expire this much too early. */
+    private static final long IDLE_PRECISION_NANOS = 100_000;
+
+    private static final int EXPIRIES_PER_PUT_MAX = 64;
+
+    private final long entriesMax;
+    private final Map<Object, Entry> byKey = new ConcurrentHashMap<>();
+    private final Map<Integer, Set<Entry>> byFingerprint = new HashMap<>();
+    private final NavigableSet<Entry> byExpiry = new TreeSet<>((a, b) ->
+            a.dueNanos == b.dueNanos ? Long.compare(a.number, b.number) : Long.signum(a.dueNanos - b.dueNanos));
+    private final EvictionOrder<Entry> order = new EvictionOrder<>();
+    private long puts;
+    private long size;
+    private long evictions;
+    private long newestStamp = Long.MIN_VALUE;
+
+    /** A value. It can be stored once. */
+    static final class Entry extends EvictionOrder.Item {
+        private final int hash;
+        private final Object value;
+        private final Key name;
+        private final int[] fingerprints;
+        private final long stamp;
+        private final long endNanos;
+        private final long idleNanos;
+        private final boolean expires;
+        private volatile long usedNanos;
+        /** Hides the entry even if another thread changed its key during the put, so that the hash map cannot find it. */
+        private volatile boolean removed;
+
+        private Object key;
+        private long number;
+        /** The expiry when the entry was last sorted. Reads may have postponed it since. */
+        private long dueNanos;
+
+        /**
+         * @param fingerprints of the key and the tags
+         * @param ttlNanos {@link Long#MAX_VALUE} for none, as for {@code idleNanos}. The earlier of the two applies
+         */
+        // Justification: a record of these arguments would cost each miss another object.
+        Entry(
+                Object key,
+                Object value,
+                Key name,
+                int[] fingerprints,
+                long stamp,
+                long nowNanos,
+                long ttlNanos,
+                long idleNanos) {
+            super(key.hashCode());
+            this.hash = key.hashCode();
+            this.key = key;
+            this.value = value;
+            this.name = name;
+            this.fingerprints = fingerprints;
+            this.stamp = stamp;
+            this.endNanos = nowNanos + Math.min(ttlNanos, NEVER_NANOS);
+            this.idleNanos = Math.min(idleNanos, NEVER_NANOS);
+            this.expires = Math.min(ttlNanos, idleNanos) < NEVER_NANOS;
+            this.usedNanos = nowNanos;
+        }
+
+        Object value() {
+            return value;
+        }
+
+        Key name() {
+            return name;
+        }
+
+        long stamp() {
+            return stamp;
+        }
+
+        int[] fingerprints() {
+            return fingerprints;
+        }
+
+        private long leftNanos(long nowNanos) {
+            return Math.min(endNanos - nowNanos, usedNanos - nowNanos + idleNanos);
+        }
+
+        private boolean isLive(long nowNanos) {
+            return !removed && (!expires || leftNanos(nowNanos) > 0);
+        }
+    }
+
+    /** Finds the key of an entry by its identity and its original hash code. */
+    private record SameKey(Entry entry) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other == entry.key;
+        }
+
+        @Override
+        public int hashCode() {
+            return entry.hash;
+        }
+    }
+
+    LocalMap(long entriesMax) {
+        this.entriesMax = entriesMax;
+    }
+
+    /** Returns the entry, and counts that as a use. Returns null if it is absent or has expired. */
+    @Nullable Entry get(Object key, long nowNanos) {
+        var entry = byKey.get(key);
+        if (entry == null || !entry.isLive(nowNanos)) {
+            return null;
+        }
+        entry.used();
+        if (entry.idleNanos != NEVER_NANOS && nowNanos - entry.usedNanos > IDLE_PRECISION_NANOS) {
+            entry.usedNanos = nowNanos;
+        }
+        return entry;
+    }
+
+    /**
+     * Stores an entry, and evicts another one if the map is full. Returns whether it was stored.
+     *
+     * @param allowed receives the unexpired entry of the key, if any. No invalidation runs between this test and the put
+     */
+    synchronized boolean put(Entry entry, long nowNanos, Predicate<@Nullable Entry> allowed) {
+        removeExpired(nowNanos, EXPIRIES_PER_PUT_MAX);
+        var old = byKey.get(entry.key);
+        if (entriesMax <= 0
+                || entry.key.hashCode() != entry.hash
+                || !allowed.test(old != null && old.isLive(nowNanos) ? old : null)) {
+            return false;
+        }
+        var replaced = byKey.put(entry.key, entry);
+        if (replaced != null) {
+            // The hash map keeps the first of two equal keys.
+            entry.key = replaced.key;
+            if (!replaced.removed) {
+                unlink(replaced);
+            }
+        }
+        if (size >= entriesMax) {
+            drop(order.victim());
+            evictions++;
+        }
+        link(entry, nowNanos);
+        return true;
+    }
+
+    /** Returns whether the key had an entry. */
+    synchronized boolean remove(Object key) {
+        var entry = byKey.get(key);
+        return entry != null && drop(entry);
+    }
+
+    /** Removes the entries that have this fingerprint and a lower stamp. */
+    synchronized void invalidate(int fingerprint, long stamp) {
+        dropOlder(byFingerprint.getOrDefault(fingerprint, Set.of()), stamp);
+    }
+
+    /** Removes the entries that have a lower stamp. */
+    synchronized void invalidateAll(long stamp) {
+        if (newestStamp >= stamp) {
+            dropOlder(byKey.values(), stamp);
+            return;
+        }
+        // A writer waits for this, and single removals from a large cache would take too long.
+        byKey.clear();
+        byFingerprint.clear();
+        byExpiry.clear();
+        order.clear();
+        size = 0;
+        newestStamp = Long.MIN_VALUE;
+    }
+
+    /** Frees expired values. Looks at no more than {@code limit} entries, because writes wait meanwhile. */
+    synchronized void removeExpired(long nowNanos, int limit) {
+        for (int i = 0; i < limit && !byExpiry.isEmpty() && byExpiry.first().dueNanos - nowNanos <= 0; i++) {
+            var entry = byExpiry.first();
+            if (entry.isLive(nowNanos)) {
+                byExpiry.remove(entry);
+                schedule(entry, nowNanos);
+            } else {
+                drop(entry);
+            }
+        }
+    }
+
+    /** Includes expired entries that have not been freed yet. */
+    synchronized long size() {
+        return size;
+    }
+
+    /** Returns how many entries were removed to make room. */
+    synchronized long evictions() {
+        return evictions;
+    }
+
+    private void dropOlder(Collection<Entry> entries, long stamp) {
+        for (var entry : List.copyOf(entries)) {
+            if (entry.stamp < stamp) {
+                drop(entry);
+            }
+        }
+    }
+
+    private boolean drop(Entry entry) {
+        if (entry.removed) {
+            return false;
+        }
+        entry.removed = true;
+        byKey.remove(new SameKey(entry), entry);
+        unlink(entry);
+        return true;
+    }
+
+    private void link(Entry entry, long nowNanos) {
+        entry.number = ++puts;
+        size++;
+        newestStamp = Math.max(newestStamp, entry.stamp);
+        order.add(entry);
+        for (int fingerprint : entry.fingerprints) {
+            // Most fingerprints have one entry, and an immutable set of one is much smaller.
+            byFingerprint.merge(fingerprint, Set.of(entry), (known, added) -> {
+                var all = known.size() == 1 ? new LinkedHashSet<>(known) : known;
+                all.addAll(added);
+                return all;
+            });
+        }
+        if (entry.expires) {
+            schedule(entry, nowNanos);
+        }
+    }
+
+    private void schedule(Entry entry, long nowNanos) {
+        entry.dueNanos = nowNanos + entry.leftNanos(nowNanos);
+        byExpiry.add(entry);
+    }
+
+    private void unlink(Entry entry) {
+        size--;
+        order.remove(entry);
+        for (int fingerprint : entry.fingerprints) {
+            var all = byFingerprint.getOrDefault(fingerprint, Set.of());
+            if (all.size() > 1) {
+                all.remove(entry);
+            } else if (all.contains(entry)) {
+                byFingerprint.remove(fingerprint);
+            }
+        }
+        if (entry.expires) {
+            byExpiry.remove(entry);
+        }
+    }
+}
