@@ -23,6 +23,9 @@ public interface EmbeddedLink extends AutoCloseable {
             return () -> {};
         }
 
+        /** Drops the values of local caches, because a test has reset the store. */
+        default void dropLocalValues() {}
+
         @Override
         void close();
     }

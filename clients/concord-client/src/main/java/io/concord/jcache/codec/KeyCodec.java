@@ -63,7 +63,12 @@ public final class KeyCodec<K> {
         return new MethodKeys<>(this, new KeyWriter(serial.allowingAll(), shapes, unused -> {}));
     }
 
-    private String text(K key) {
+    /** Returns the names of keys whose values stay in this JVM. */
+    public LocalKeys ofLocalValues() {
+        return new LocalKeys(serial);
+    }
+
+    String text(K key) {
         try {
             return writer.text(key);
         } catch (CacheException e) {
@@ -156,7 +161,7 @@ public final class KeyCodec<K> {
         }
     }
 
-    private K readOwn(String text) {
+    K readOwn(String text) {
         try {
             return read(text);
         } catch (UndecodableException e) {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Names the entries of cached methods. A method can run uncached, so it uses only keys that every equal key evicts. */
 public final class MethodKeys<K> {
+    /** No entry has this name. Evicting it reaches the local values of keys that cannot be written. */
+    private static final Key NAMELESS = new Key("0:nameless");
+
     private final KeyCodec<K> codec;
 
     /** Writes classes that this JVM may not read. */
@@ -48,7 +51,7 @@ public final class MethodKeys<K> {
 
     /**
      * Returns the names under which a key that {@link #encode} refuses may have entries. They come from earlier releases, from
-     * JVMs that allow more classes, and from equal keys of a superclass.
+     * JVMs that allow more classes, and from equal keys of a superclass. There is at least one.
      */
     public Set<Key> namesToEvict(K key) {
         var names = new LinkedHashSet<Key>();
@@ -56,7 +59,7 @@ public final class MethodKeys<K> {
         add(names, () -> LongKeys.name(unrestricted.text(key)));
         add(names, () -> LongKeys.name(unrestricted.text(equality.withoutSubclasses(key))));
         names.addAll(aliases(key));
-        return names;
+        return names.isEmpty() ? Set.of(NAMELESS) : names;
     }
 
     /** Returns the names of equal keys for each class of their dates; none for a key without dates. */

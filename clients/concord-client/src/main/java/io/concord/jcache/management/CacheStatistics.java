@@ -2,6 +2,7 @@ package io.concord.jcache.management;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import javax.cache.management.CacheStatisticsMXBean;
 
 /**
@@ -20,6 +21,8 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
     private final LongAdder getNanos = new LongAdder();
     private final LongAdder putNanos = new LongAdder();
     private final LongAdder removeNanos = new LongAdder();
+    private volatile LongSupplier evictions = () -> 0;
+    private volatile long evictionsCleared;
     private volatile boolean enabled;
 
     public void enable(boolean on) {
@@ -50,6 +53,23 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
         }
     }
 
+    public void localMiss() {
+        if (enabled) {
+            misses.increment();
+        }
+    }
+
+    public void localPut() {
+        if (enabled) {
+            puts.increment();
+        }
+    }
+
+    /** Sets the counter of the local values that were removed to make room. */
+    public void countEvictionsBy(LongSupplier counter) {
+        evictions = counter;
+    }
+
     public void puts(long count, long sinceNanos) {
         if (enabled && count > 0) {
             puts.add(count);
@@ -66,6 +86,7 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
 
     @Override
     public void clear() {
+        evictionsCleared = evictions.getAsLong();
         for (var adder : new LongAdder[] {hits, misses, puts, removals, getNanos, putNanos, removeNanos}) {
             adder.reset();
         }
@@ -106,10 +127,10 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
         return removals.sum();
     }
 
-    /** Returns 0: the store never evicts entries, and expiry is not an eviction. */
+    /** Counts only local values. Expiry is not an eviction. */
     @Override
     public long getCacheEvictions() {
-        return 0;
+        return evictions.getAsLong() - evictionsCleared;
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Borrows entries for the coherent near caches of one connection. Gives a {@link LoanState} the time and the cluster's answers, and
@@ -21,7 +20,7 @@ public final class Borrower implements AutoCloseable {
     private static final int HOST_CHARACTERS_MAX = 100;
 
     private final StoreConnection connection;
-    private final Timer timer;
+    private final Alarm alarm;
     private final CoherentNearCache.Owner owner = new CoherentNearCache.Owner() {
         @Override
         public void want(CoherentNearCache cache, Copy copy) {
@@ -36,8 +35,6 @@ public final class Borrower implements AutoCloseable {
 
     // Guarded by this.
     private final LoanState state;
-    private @Nullable Runnable cancelAlarm;
-    private long alarmNanos;
     private CompletableFuture<Boolean> left = CompletableFuture.completedFuture(true);
 
     public Borrower(StoreConnection connection, Timer timer) {
@@ -46,13 +43,13 @@ public final class Borrower implements AutoCloseable {
 
     Borrower(StoreConnection connection, Timer timer, Set<BorrowSafeguard> safeguards) {
         this.connection = connection;
-        this.timer = timer;
+        this.alarm = new Alarm(timer, () -> step(now -> {}));
         this.state = new LoanState(name(), safeguards, connection.nanoTime());
         connection.onNewCluster(() -> step(now -> state.forgetCluster(name(), now)));
     }
 
     /** Names the process for operators. Takes the host from the environment, because DNS may block. */
-    private static String name() {
+    public static String name() {
         var host = System.getenv().getOrDefault("HOSTNAME", System.getenv().getOrDefault("COMPUTERNAME", ""));
         return ProcessHandle.current().pid() + (host.isEmpty() ? "" : "@")
                 + host.substring(0, Math.min(host.length(), HOST_CHARACTERS_MAX)) + "/"
@@ -97,7 +94,7 @@ public final class Borrower implements AutoCloseable {
             if (wait != null) {
                 sends.add(() -> send(wait));
             }
-            setAlarm(state.waitNanos(now), now);
+            alarm.set(state.waitNanos(now), now);
         }
         sends.forEach(Runnable::run);
     }
@@ -119,16 +116,5 @@ public final class Borrower implements AutoCloseable {
                 .hold(farewell)
                 .exceptionallyCompose(failure -> connection.hold(farewell))
                 .whenComplete((outcome, failure) -> done.complete(true));
-    }
-
-    private void setAlarm(long waitNanos, long nowNanos) {
-        if (cancelAlarm != null && (waitNanos == LoanState.NEVER || nowNanos + waitNanos != alarmNanos)) {
-            cancelAlarm.run();
-            cancelAlarm = null;
-        }
-        if (cancelAlarm == null && waitNanos != LoanState.NEVER) {
-            alarmNanos = nowNanos + waitNanos;
-            cancelAlarm = timer.after(waitNanos, () -> step(now -> cancelAlarm = null));
-        }
     }
 }

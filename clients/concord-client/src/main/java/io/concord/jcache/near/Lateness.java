@@ -2,8 +2,8 @@ package io.concord.jcache.near;
 
 import java.util.concurrent.TimeUnit;
 
-/** Decides how long a client that may have delayed writers stops borrowing. Not thread-safe. */
-final class Lateness {
+/** Decides how long a client that may have delayed writers stays without loans or leases. Not thread-safe. */
+public final class Lateness {
     private static final long REST_NANOS_FIRST = TimeUnit.SECONDS.toNanos(10);
     private static final long REST_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
@@ -13,13 +13,13 @@ final class Lateness {
     private long restEndNanos;
     private long slowNanos;
 
-    Lateness(long nowNanos) {
+    public Lateness(long nowNanos) {
         restEndNanos = nowNanos - MEMORY_NANOS;
         slowNanos = restEndNanos;
     }
 
     /** Notes the longest time that a confirmation can have taken. One slow confirmation is not late: an election has the same effect. */
-    boolean isLate(long tookNanos, long nowNanos) {
+    public boolean isLate(long tookNanos, long nowNanos) {
         if (tookNanos < SLOW_NANOS) {
             return false;
         }
@@ -29,7 +29,7 @@ final class Lateness {
     }
 
     /** Returns the end of a rest that begins now. It is twice as long as a recent one. */
-    long rest(long nowNanos) {
+    public long rest(long nowNanos) {
         restNanos = nowNanos - restEndNanos < MEMORY_NANOS ? Math.min(2 * restNanos, REST_NANOS_MAX) : REST_NANOS_FIRST;
         restEndNanos = nowNanos + restNanos;
         return restEndNanos;

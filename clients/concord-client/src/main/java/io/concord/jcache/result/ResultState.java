@@ -55,7 +55,7 @@ public final class ResultState {
         this.loads = new SharedLoads(store, this);
     }
 
-    ResultPolicy policy() {
+    public ResultPolicy policy() {
         return policy;
     }
 
@@ -70,6 +70,11 @@ public final class ResultState {
     /** Returns whether the cluster has all of this instance's changes of the entry. */
     boolean isSettled(Slot slot) {
         return unsettled.isSettled(slot.scope());
+    }
+
+    /** Returns whether the cluster has all of this instance's changes. */
+    public boolean isSettled() {
+        return unsettled.isEmpty();
     }
 
     /** Returns whether a copy of the entry in memory may be used. */
@@ -89,7 +94,7 @@ public final class ResultState {
 
     CompletionStage<Look> look(Slot slot, Supplier<CompletionStage<Look>> read) {
         if (policy.isOffline()) {
-            return CompletableFuture.completedFuture(new Look(null, Turn.OFFLINE));
+            return CompletableFuture.completedFuture(offline(slot));
         }
         var look = isSettled(slot) || !has(Safeguard.EVICT_BEFORE_READ)
                 ? read.get()
@@ -98,8 +103,12 @@ public final class ResultState {
             if (!policy.isMiss(Attempt.cause(failure))) {
                 throw new CompletionException(Attempt.cause(failure));
             }
-            return new Look(null, Attempt.isOutage(failure) ? Turn.OFFLINE : Turn.UNDECIDED);
+            return Attempt.isOutage(failure) ? offline(slot) : new Look(null, Turn.UNDECIDED);
         });
+    }
+
+    private Look offline(Slot slot) {
+        return new Look(store.servesStale() ? slot.stale() : null, Turn.OFFLINE);
     }
 
     /** Completes when the caller may continue, which can be before the value is stored. */
@@ -121,7 +130,7 @@ public final class ResultState {
     }
 
     CompletionStage<Filled> awaitedFill(Slot slot, Object value, long stamp) {
-        if (policy.isOffline()) {
+        if (policy.isOffline() && !store.servesStale()) {
             return CompletableFuture.completedFuture(Filled.NOTHING);
         }
         removeAtRollback(slot);
@@ -222,6 +231,7 @@ public final class ResultState {
     }
 
     public void evictLater(Scope scope) {
+        store.forget(scope);
         if (has(Safeguard.REMEMBER_EVICTIONS)) {
             unsettled.owe(scope);
         }
@@ -272,6 +282,7 @@ public final class ResultState {
 
     private <T> CompletionStage<T> change(Scope scope, Supplier<CompletionStage<T>> write) {
         loads.overtake(scope);
+        store.forget(scope);
         return unsettled.track(
                 scope,
                 Attempt.of(write)

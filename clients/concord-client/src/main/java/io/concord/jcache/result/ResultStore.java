@@ -18,6 +18,14 @@ public interface ResultStore {
         return true;
     }
 
+    /** Returns whether reads answer from memory during an outage, and loaded values are kept. */
+    default boolean servesStale() {
+        return false;
+    }
+
+    /** Drops this instance's own values at once. It precedes each change, which may not reach the cluster. */
+    default void forget(Scope scope) {}
+
     long nanoTime();
 
     /** Runs a short task after a delay. Returns its cancellation. */
@@ -38,6 +46,21 @@ public interface ResultStore {
         Object key();
 
         Scope scope();
+
+        /** Is equal only for slots of equal keys, which can share a load. */
+        default Object identity() {
+            return scope();
+        }
+
+        /** Returns whether a read would find a local value. */
+        default boolean isInMemory() {
+            return false;
+        }
+
+        /** Returns a value that may be old, and counts that. Only if the store {@link #servesStale}. */
+        default @Nullable Object stale() {
+            return null;
+        }
 
         /** Returns the executor of the application's code. */
         Executor caller();
@@ -63,6 +86,8 @@ public interface ResultStore {
     /** Who may load a missing value. */
     enum Turn {
         MINE,
+        /** Each instance loads for itself. */
+        MINE_HERE,
         ANOTHERS,
         UNDECIDED,
         /** The cluster did not answer. */

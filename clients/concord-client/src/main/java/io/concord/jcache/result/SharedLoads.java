@@ -34,7 +34,7 @@ final class SharedLoads {
 
     private final ResultStore store;
     private final ResultState state;
-    private final Map<Scope, Load> underWay = new ConcurrentHashMap<>();
+    private final Map<Object, Load> underWay = new ConcurrentHashMap<>();
 
     /** Keys whose last value could not be stored. Waiting for another instance's load of them is probably in vain. */
     private final Set<Scope> unstored = ConcurrentHashMap.newKeySet();
@@ -112,7 +112,7 @@ final class SharedLoads {
             if (!slot.isAwaited()) {
                 throw new UnavailableException("the calling thread was interrupted; nothing was loaded", null);
             }
-            var other = underWay.get(slot.scope());
+            var other = underWay.get(slot.identity());
             if (other != null && other.thread == Thread.currentThread()) {
                 // A loader that asks for its own key would wait for itself.
                 loaded = true;
@@ -133,9 +133,16 @@ final class SharedLoads {
             }
             var mine = new Load();
             var first = other == null
-                    ? underWay.putIfAbsent(slot.scope(), mine) == null
-                    : underWay.replace(slot.scope(), other, mine);
-            return first ? run(mine) : missed(turn);
+                    ? underWay.computeIfAbsent(slot.identity(), free -> isLoadedSince(turn) ? null : mine) == mine
+                    : underWay.replace(slot.identity(), other, mine);
+            if (first) {
+                return run(mine);
+            }
+            return isLoadedSince(turn) ? ask() : missed(turn);
+        }
+
+        private boolean isLoadedSince(Turn turn) {
+            return turn == Turn.MINE_HERE && slot.isInMemory();
         }
 
         /** If the cluster gives away the claim of a young load, the key has changed, and that load's value is old. */
@@ -147,13 +154,14 @@ final class SharedLoads {
             return !outdated && load.ageNanos() < LOCAL_WAIT_NANOS;
         }
 
+        /** Offline, a stored value proves nothing: a local cache may have missed its invalidation. */
         private CompletionStage<Object> join(Load load, Turn turn) {
             var unchanged = store.stamp() == load.stamp && turn != Turn.OFFLINE;
             return endOf(load.result, LOCAL_WAIT_NANOS - load.ageNanos())
                     .thenCompose(ended -> !ended
                             ? ask()
                             : load.result.thenCompose(result -> unchanged
-                                            || beganAt < result.currentAt()
+                                            || beganAt < (turn == Turn.OFFLINE ? load.beganAt : result.currentAt())
                                             || !state.has(Safeguard.SHARE_ONLY_CURRENT)
                                     ? CompletableFuture.completedFuture(result.value())
                                     : ask()));
@@ -170,7 +178,7 @@ final class SharedLoads {
             sent.thenCompose(kept -> kept).handle((result, failure) -> {
                 clock.incrementAndGet();
                 release();
-                underWay.remove(slot.scope(), load);
+                underWay.remove(slot.identity(), load);
                 return failure == null ? load.result.complete(result) : load.result.completeExceptionally(failure);
             });
             return sent.handle((kept, failure) -> failure == null && alone && state.detach(kept, load.stamp))

@@ -60,6 +60,9 @@ final class Unsettled {
 
     /** Tracks a write until it ends. */
     <T> CompletionStage<T> track(Scope scope, CompletionStage<T> write) {
+        if (write.toCompletableFuture().isDone()) {
+            return write;
+        }
         var ended = write.handle((done, failure) -> true).toCompletableFuture();
         var all = underWay.merge(scope, ended, CompletableFuture::allOf);
         all.thenRun(() -> underWay.remove(scope, all));
