@@ -16,17 +16,13 @@ import io.concord.jcache.operation.LocalReads;
 import io.concord.jcache.operation.NamespaceOpening;
 import io.concord.jcache.operation.ReadThrough;
 import io.concord.jcache.operation.WriteThrough;
+import io.concord.jcache.setup.CacheSetup;
 import io.concord.transport.SharedWatch;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Configuration;
 import javax.cache.configuration.Factory;
-import javax.cache.expiry.Duration;
-import javax.cache.expiry.ExpiryPolicy;
-import javax.cache.expiry.ModifiedExpiryPolicy;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the caches of one manager. */
@@ -48,14 +44,16 @@ record CacheFactory(
         var lanes = new KeyLanes(threads.timer());
         var writer = new WriteThrough<K, V>(
                 complete.isWriteThrough() ? made(complete.getCacheWriterFactory()) : null, lanes);
-        var policy = policy(name, complete);
+        var settings =
+                environment.settings(name, complete.getExpiryPolicyFactory().create());
+        var setup = settings.current();
         var watch = new SharedWatch(observer -> environment.connection().watch(namespace, observer), threads.timer());
-        var store = store(namespace, configuration, near(namespace, watch));
+        var store = store(namespace, configuration, setup, near(namespace, setup, watch));
         var listeners = new Listeners<K, V>(store.opening(), threads.steps());
         var wiring = new CacheWiring<K, V>(
                 new Arguments<>(configuration.keyType(), configuration.valueType()),
                 store,
-                new ExpiryRules(policy),
+                new ExpiryRules(setup.expiry()),
                 loader,
                 writer,
                 lanes,
@@ -69,8 +67,9 @@ record CacheFactory(
                 new OpenCache<>(
                         name,
                         configuration,
+                        settings,
                         wiring,
-                        new LocalReads<>(wiring, environment.near().sharing().getOrDefault(name, false)),
+                        new LocalReads<>(wiring, setup.sharesValues()),
                         ahead,
                         listeners,
                         beans,
@@ -86,7 +85,7 @@ record CacheFactory(
                                         ahead,
                                         loader.loader(),
                                         writer.writer(),
-                                        policy)),
+                                        setup.expiry())),
                         threads.steps()));
         listeners.bind(new CacheListeners<>(
                 new EventSource<>(cache, namespace, store.keys(), store.values(), watch, environment.timeout())));
@@ -110,34 +109,15 @@ record CacheFactory(
         }
     }
 
-    /**
-     * Returns the configured expiry policy. If there is none, applies the cache's time to live from the settings: containers
-     * create caches without a policy, and their entries might never expire.
-     */
-    private ExpiryPolicy policy(String name, CompleteConfiguration<?, ?> configuration) {
-        var given =
-                Objects.requireNonNull(configuration.getExpiryPolicyFactory().create(), "expiry policy");
-        var ttl = environment.ttls().get(name);
-        if (ttl != null && !ExpiryRules.isUnset(given)) {
-            System.getLogger(CacheFactory.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "concord.client.caches." + name
-                                    + ".time-to-live has no effect: the cache was created with an expiry policy");
-        }
-        return ttl != null && ExpiryRules.isUnset(given)
-                ? new ModifiedExpiryPolicy(new Duration(TimeUnit.MILLISECONDS, ttl.toMillis()))
-                : given;
-    }
-
-    private <K, V> EntryStore<K, V> store(Namespace namespace, LiveConfiguration<K, V> configuration, NearCache near) {
+    private <K, V> EntryStore<K, V> store(
+            Namespace namespace, LiveConfiguration<K, V> configuration, CacheSetup setup, NearCache near) {
         return new EntryStore<>(
                 environment.connection(),
                 namespace,
                 new NamespaceOpening(
                         environment.connection(),
                         namespace,
-                        environment.eviction(namespace.name()),
+                        setup.eviction(),
                         environment.caches().reopens()),
                 environment.codecs().keys(configuration.keyType()),
                 environment.codecs().values(configuration.valueType()),
@@ -145,11 +125,11 @@ record CacheFactory(
                 near);
     }
 
-    private NearCache near(Namespace namespace, SharedWatch watch) {
+    private NearCache near(Namespace namespace, CacheSetup setup, SharedWatch watch) {
         var connection = environment.connection();
         var settings = environment.near();
         var limits = new NearLimits(settings.entriesMax(), settings.bytesMax());
-        return switch (settings.modes().getOrDefault(namespace.name(), settings.mode())) {
+        return switch (setup.nearCache()) {
             case COHERENT ->
                 namespace.equals(Namespace.DEFAULT)
                         ? NearCache.validated(connection, namespace, limits)

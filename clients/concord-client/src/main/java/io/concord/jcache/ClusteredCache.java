@@ -6,7 +6,10 @@ import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.Values;
 import io.concord.jcache.api.VersionedValue;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Conditions;
@@ -261,7 +264,13 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public void useForResults(Eviction eviction, boolean evictableIfEmpty) {
         open.lifeCycle().requireOpen();
-        open.wiring().store().opening().useForResults(eviction, evictableIfEmpty);
+        open.settings().addEviction(eviction, evictableIfEmpty);
+        open.wiring().store().opening().useForResults(open.settings().current());
+    }
+
+    @Override
+    public ResultMode resultMode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
+        return open.settings().mode(values, onUnavailable);
     }
 
     // Justification: each operation checks the types of its key and value.
@@ -275,7 +284,8 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     @Override
     public void expireByDefault(ExpiryPolicy policy) {
-        open.wiring().expiry().useByDefault(getName(), policy);
+        open.settings().addExpiry(policy);
+        open.wiring().expiry().use(open.settings().current().expiry());
         open.wiring().warnIfNearCacheIsUnused();
     }
 }

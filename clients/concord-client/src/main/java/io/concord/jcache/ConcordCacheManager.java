@@ -10,12 +10,14 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.api.Values;
 import io.concord.jcache.near.Borrower;
 import io.concord.jcache.near.NearCache;
 import io.concord.jcache.operation.BulkRemovals;
 import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.result.GroupedChanges;
 import io.concord.jcache.result.Resends;
+import io.concord.jcache.setup.SetupResolver;
 import io.concord.spi.EmbeddedLink;
 import java.lang.ref.WeakReference;
 import java.net.URI;
@@ -209,6 +211,15 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
                 .<Void>thenApply(reply -> null)
                 .exceptionallyCompose(ConcordCacheManager::unlessForbidden)
                 .thenRunAsync(() -> {}, threads.steps());
+    }
+
+    @Override
+    public boolean worksWithoutCluster() {
+        var open =
+                caches.values().stream().map(cache -> cache.open().settings()).toList();
+        return open.stream().noneMatch(SetupResolver::needsCluster)
+                && (open.stream().anyMatch(SetupResolver::isLocal)
+                        || environment.caches().values().has(Values.LOCAL.name()));
     }
 
     /** Treats {@code forbidden} as an answer: the cluster checks the newest access rules first, which takes a majority, too. */

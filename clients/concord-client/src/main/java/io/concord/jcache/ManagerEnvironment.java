@@ -1,10 +1,10 @@
 package io.concord.jcache;
 
-import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
 import io.concord.jcache.operation.Exceptions;
+import io.concord.jcache.setup.SetupResolver;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.IllegalSettingsException;
@@ -13,8 +13,9 @@ import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Properties;
+import javax.cache.expiry.ExpiryPolicy;
 
 /**
  * The objects that the caches of one manager share.
@@ -63,10 +64,9 @@ record ManagerEnvironment(
                 settings.caches());
     }
 
-    Eviction eviction(String cache) {
-        return new Eviction(
-                Optional.ofNullable(caches.evictable().get(cache)),
-                Optional.ofNullable(caches.maxEntries().get(cache)),
-                Optional.ofNullable(caches.maxBytes().get(cache)));
+    SetupResolver settings(String cache, ExpiryPolicy ofCreator) {
+        var settings = new SetupResolver(cache, caches, near);
+        settings.createdWith(Objects.requireNonNull(ofCreator, "expiry policy"), ttls.get(cache));
+        return settings;
     }
 }

@@ -2,6 +2,7 @@ package io.concord.jcache;
 
 import io.concord.jcache.operation.CacheWiring;
 import io.concord.jcache.operation.LocalReads;
+import io.concord.jcache.setup.SetupResolver;
 import java.util.concurrent.Executor;
 
 /**
@@ -12,6 +13,7 @@ import java.util.concurrent.Executor;
 record OpenCache<K, V>(
         String name,
         LiveConfiguration<K, V> configuration,
+        SetupResolver settings,
         CacheWiring<K, V> wiring,
         LocalReads<V> local,
         AheadLoader<K, V> loader,

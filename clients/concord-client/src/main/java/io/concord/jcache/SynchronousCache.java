@@ -36,6 +36,7 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
     /** Starts an operation on this thread and waits for its result. */
     final <R> R await(Function<Call<K, V>, CompletionStage<R>> operation) {
         open.lifeCycle().requireOpen();
+        open.settings().noteDirectUse();
         var caller = new CallerThread(open.steps());
         return caller.await(operation.apply(new Call<>(open.wiring(), caller)));
     }

@@ -1,9 +1,11 @@
 package io.concord.settings;
 
 import io.concord.core.model.Namespace;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -13,10 +15,37 @@ import java.util.regex.Pattern;
  * @param reopens whether a cache whose namespace was deleted creates it again
  */
 public record CacheOptions(
-        Map<String, Boolean> evictable, Map<String, Long> maxEntries, Map<String, Long> maxBytes, boolean reopens) {
-    public static final CacheOptions STANDARD = new CacheOptions(Map.of(), Map.of(), Map.of(), false);
+        Map<String, Boolean> evictable,
+        Map<String, Long> maxEntries,
+        Map<String, Long> maxBytes,
+        boolean reopens,
+        Choice values,
+        Choice onUnavailable) {
+    public static final CacheOptions STANDARD = of(SettingSources.none(), false);
 
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,18}) ?(?:([KMGT])I?B|B)?");
+
+    /** A setting for all caches and for single ones. Its value is one of a few words, in upper case. */
+    public record Choice(Optional<String> ofAll, Map<String, String> ofCaches) {
+        static Choice of(SettingSources sources, ClientKey key, String... words) {
+            var rule = "it must be " + String.join(" or ", words);
+            Function<String, Optional<String>> parser = text -> Arrays.stream(words)
+                    .filter(text::equalsIgnoreCase)
+                    .findFirst()
+                    .map(word -> word.toUpperCase(Locale.ROOT));
+            var found = sources.anywhere(key);
+            var ofAll = found.flatMap(given -> parser.apply(given.value().toString()));
+            if (found.isPresent() && ofAll.isEmpty()) {
+                sources.report(found.get().place() + " is '" + found.get().value() + "'; " + rule);
+            }
+            return new Choice(ofAll, sources.ofCaches(key.key().replace("concord.client.", ""), parser, rule));
+        }
+
+        /** Returns whether the word is set for any cache. */
+        public boolean has(String word) {
+            return ofAll.equals(Optional.of(word)) || ofCaches.containsValue(word);
+        }
+    }
 
     static CacheOptions of(SettingSources sources, boolean reopens) {
         var options = new CacheOptions(
@@ -26,7 +55,9 @@ public record CacheOptions(
                         "max-size",
                         CacheOptions::bytes,
                         "it must be a size such as 512KB, 64MB or 1GB, or 0 for no limit"),
-                reopens);
+                reopens,
+                Choice.of(sources, ClientKey.VALUES, "shared", "local"),
+                Choice.of(sources, ClientKey.ON_UNAVAILABLE, "fail", "miss", "stale"));
         var name = Namespace.DEFAULT.name();
         if (options.evictable.getOrDefault(name, false)
                 || options.maxEntries.getOrDefault(name, 0L) > 0

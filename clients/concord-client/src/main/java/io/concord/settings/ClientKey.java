@@ -113,6 +113,12 @@ public enum ClientKey {
             "concord.client.reopen-caches",
             "`true`: a cache that an operator or another JVM has deleted creates itself again, "
                     + "the default in Spring; `false` (default): its operations fail"),
+    VALUES(
+            "concord.client.values",
+            "where cached methods keep their results: in the cluster (`shared`, the default), or in each instance (`local`)"),
+    ON_UNAVAILABLE(
+            "concord.client.on-unavailable",
+            "what cached methods do in an outage: `fail` (default if shared), run the method (`miss`, default if local), or answer from memory (`stale`)"),
     NEAR_CACHE(
             "concord.client.near-cache",
             "what `get` may read from the client's memory: nothing (`off`, the default), values that the "
@@ -131,7 +137,7 @@ public enum ClientKey {
             10_000,
             1,
             10_000_000,
-            "entries that each near cache keeps; rarely used ones are evicted"),
+            "entries that each near cache keeps, and each local cache without `max-entries`; rarely used ones are evicted"),
     NEAR_CACHE_BYTES_MAX(
             "concord.client.near-cache-bytes-max",
             67_108_864,

@@ -33,8 +33,15 @@ final class SettingSources {
     /** The key of a setting of one cache. */
     private static final Pattern OF_CACHE = Pattern.compile("concord[.]client[.]caches[.](.+)[.]([^.]+)");
 
-    private static final List<String> CACHE_SETTINGS =
-            List.of("time-to-live", "evictable", "max-entries", "max-size", "near-cache", "share-values");
+    private static final List<String> CACHE_SETTINGS = List.of(
+            "time-to-live",
+            "evictable",
+            "max-entries",
+            "max-size",
+            "near-cache",
+            "share-values",
+            "values",
+            "on-unavailable");
 
     private final Properties properties;
     private final Properties system;

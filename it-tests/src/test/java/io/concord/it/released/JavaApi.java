@@ -59,6 +59,7 @@ final class JavaApi {
             "io.concord.jcache.operation",
             "io.concord.jcache.processor",
             "io.concord.jcache.result",
+            "io.concord.jcache.setup",
             "io.concord.settings",
             "io.concord.spi",
             "io.concord.transport");

@@ -1,6 +1,7 @@
 package io.concord.jcache.api;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -14,6 +15,16 @@ import org.jspecify.annotations.Nullable;
  * immediately, and are corrected when it ends.
  */
 public interface CachedResults {
+    /** Returns whether values stay in this instance now, so that a hit or a miss usually needs no request. */
+    default boolean isLocal() {
+        return false;
+    }
+
+    /** Completes when a local cache can answer without a request, or has tried in vain to get there. Never fails. */
+    default CompletionStage<?> whenReady() {
+        return CompletableFuture.completedFuture(true);
+    }
+
     /** Returns the value, or null for a miss. */
     @Nullable Object get(Object key);
 

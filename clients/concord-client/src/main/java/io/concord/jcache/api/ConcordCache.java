@@ -163,4 +163,12 @@ public interface ConcordCache<K, V> extends Cache<K, V> {
     default CachedResults results(ResultPolicy policy) {
         throw new UnsupportedOperationException(getClass().getName() + " cannot cache the results of methods");
     }
+
+    /**
+     * Resolves an adapter's settings, for {@link ResultPolicy#mode}. The client's settings for this cache override them, and its settings
+     * for all caches replace empty ones.
+     */
+    default ResultMode resultMode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
+        return new ResultMode(Values.SHARED, onUnavailable.orElse(OnUnavailable.FAIL));
+    }
 }

@@ -54,4 +54,9 @@ public interface ConcordCaches extends CacheManager {
      * the latest; the exception names the endpoints that were tried.
      */
     CompletionStage<Void> pingAsync();
+
+    /** Returns whether this manager uses local values, and none of its open caches fails during an outage. For health checks. */
+    default boolean worksWithoutCluster() {
+        return false;
+    }
 }

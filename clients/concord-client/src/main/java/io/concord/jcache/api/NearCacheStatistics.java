@@ -10,4 +10,14 @@ public interface NearCacheStatistics {
 
     /** Returns how many borrowed entries a {@code coherent} near cache has given back for a write. */
     long recalls();
+
+    /** Returns how many reads {@link OnUnavailable#STALE} has answered with a value that may be old. */
+    default long staleHits() {
+        return 0;
+    }
+
+    /** Returns the current number of {@link Values#LOCAL local} values. */
+    default long localEntries() {
+        return 0;
+    }
 }

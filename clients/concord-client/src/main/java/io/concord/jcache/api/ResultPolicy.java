@@ -1,12 +1,18 @@
 package io.concord.jcache.api;
 
 import java.lang.reflect.Type;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The decisions that {@link CachedResults} leaves to its adapter. Any thread may call the methods; they must not block. */
 public interface ResultPolicy {
+    /** Returns the result of {@link ConcordCache#resultMode}; empty if the client's settings alone decide. */
+    default Optional<ResultMode> mode() {
+        return Optional.empty();
+    }
+
     /** Returns the first element of each stored key; empty for none. */
     default String keyPrefix() {
         return "";

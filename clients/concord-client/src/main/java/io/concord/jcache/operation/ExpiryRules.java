@@ -2,6 +2,7 @@ package io.concord.jcache.operation;
 
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Limits;
+import io.concord.jcache.setup.CacheSetup;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,28 +41,13 @@ public final class ExpiryRules {
         use(policy);
     }
 
-    /** Applies the policy of a framework's settings, or logs why it does not. */
-    public synchronized void useByDefault(String cache, ExpiryPolicy wanted) {
-        if (policy.equals(wanted)) {
-            return;
-        }
-        var ignored = "the configured time-to-live or time-to-idle has no effect on cache '" + cache + "': ";
-        if (!isUnset(policy)) {
-            warnOnce(ignored + "it has an expiry policy already, from its creator or from concord.client.caches");
-        } else if (OpeningRequest.isIrreplaceable(cache)) {
-            warnOnce(ignored + "its entries cannot be computed again");
-        } else {
-            use(wanted);
-        }
-    }
-
     void warnOnce(String message) {
         if (logged.add(message)) {
             LOG.log(System.Logger.Level.WARNING, message);
         }
     }
 
-    private void use(ExpiryPolicy policy) {
+    public void use(ExpiryPolicy policy) {
         this.policy = policy;
         this.fixed = STANDARD.contains(policy.getClass())
                 && forCreation().isPresent()
@@ -77,14 +63,9 @@ public final class ExpiryRules {
         return fixed;
     }
 
-    /** Returns whether the policy is the one of a configuration that sets none. */
-    public static boolean isUnset(ExpiryPolicy policy) {
-        return policy.getClass() == EternalExpiryPolicy.class;
-    }
-
     /** Returns the expiry of a new entry. Without a policy, that is the default of the entry's namespace. */
     public Optional<Expiry> forCreation() {
-        if (isUnset(policy)) {
+        if (CacheSetup.isUnset(policy)) {
             return Optional.of(Expiry.byDefault());
         }
         return term(policy::getExpiryForCreation, Duration.ETERNAL);

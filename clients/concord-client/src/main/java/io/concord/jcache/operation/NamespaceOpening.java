@@ -4,6 +4,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.setup.CacheSetup;
 import io.concord.transport.StoreConnection;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -78,9 +79,9 @@ public final class NamespaceOpening implements AutoCloseable {
     }
 
     /** See {@link io.concord.jcache.api.ConcordCache#useForResults}. */
-    public synchronized void useForResults(Eviction eviction, boolean evictableIfEmpty) {
+    public synchronized void useForResults(CacheSetup setup) {
         reopens = true;
-        if (opening.add(eviction, evictableIfEmpty)) {
+        if (opening.use(setup)) {
             reopen();
         }
     }

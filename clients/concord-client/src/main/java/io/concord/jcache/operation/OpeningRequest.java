@@ -9,6 +9,7 @@ import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.setup.CacheSetup;
 import io.concord.transport.StoreConnection;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +30,8 @@ final class OpeningRequest {
     private static final System.Logger LOG = System.getLogger(OpeningRequest.class.getName());
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Caches whose entries cannot be computed again: the default namespace, Hibernate's timestamps, Open Liberty's sessions. */
-    private static final Pattern IRREPLACEABLE = Pattern.compile(
-            "default|.*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)|com[.]ibm[.]ws[.]session[.].*");
-
     private final StoreConnection connection;
-    private final OpenCache configured;
+    private final Namespace namespace;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final AtomicLong retryAtNanos = new AtomicLong();
     private volatile OpenCache wanted;
@@ -44,22 +40,18 @@ final class OpeningRequest {
     private volatile boolean awaitsUpgrade;
     private volatile boolean createdBeforeUpgrade;
 
-    /** @param eviction the client's settings for this cache */
     OpeningRequest(StoreConnection connection, Namespace namespace, Eviction eviction) {
         this.connection = connection;
-        this.configured = new OpenCache(
-                namespace, statement(eviction, Evictable.UNSET), eviction.maxEntries(), eviction.maxBytes());
-        this.wanted = configured;
+        this.namespace = namespace;
+        this.wanted = request(namespace, eviction, Evictable.UNSET);
     }
 
-    static boolean isIrreplaceable(String cache) {
-        return IRREPLACEABLE.matcher(cache).matches();
-    }
-
-    private static Evictable statement(Eviction eviction, Evictable otherwise) {
-        boolean hasLimit =
-                eviction.maxEntries().orElse(0L) > 0 || eviction.maxBytes().orElse(0L) > 0;
-        return eviction.evictable().map(Evictable::of).orElse(hasLimit ? Evictable.YES : otherwise);
+    private static OpenCache request(Namespace namespace, Eviction eviction, Evictable otherwise) {
+        return new OpenCache(
+                namespace,
+                eviction.evictable().map(Evictable::of).orElse(otherwise),
+                eviction.maxEntries(),
+                eviction.maxBytes());
     }
 
     /** Notes that the cache stores loaded values, so it needs stamps. */
@@ -70,25 +62,10 @@ final class OpeningRequest {
         }
     }
 
-    /** Adds settings where the client has none. Returns whether that changes the request. */
-    boolean add(Eviction eviction, boolean evictableIfEmpty) {
-        if (eviction.equals(Eviction.UNSET) && !evictableIfEmpty) {
-            return false;
-        }
-        if (isIrreplaceable(configured.namespace().name())) {
-            if (!eviction.equals(Eviction.UNSET)) {
-                logOnce("ignores the eviction settings of the cache manager", "its entries cannot be computed again");
-            }
-            return false;
-        }
+    /** Takes new settings. Returns whether that changes the request. */
+    boolean use(CacheSetup setup) {
         var before = wanted;
-        wanted = new OpenCache(
-                configured.namespace(),
-                configured.evictable() == Evictable.UNSET
-                        ? statement(eviction, evictableIfEmpty ? Evictable.IF_EMPTY : Evictable.UNSET)
-                        : configured.evictable(),
-                configured.entriesMax().or(eviction::maxEntries),
-                configured.bytesMax().or(eviction::maxBytes));
+        wanted = request(namespace, setup.eviction(), setup.evictableIfEmpty() ? Evictable.IF_EMPTY : Evictable.UNSET);
         return !wanted.equals(before);
     }
 
@@ -185,7 +162,7 @@ final class OpeningRequest {
         tooOld = true;
         awaitUpgrade();
         return connection
-                .write(new DataOperation.CreateNamespace(configured.namespace(), Optional.empty(), false))
+                .write(new DataOperation.CreateNamespace(namespace, Optional.empty(), false))
                 .thenAccept(reply -> {
                     if (reply.outcome() instanceof DataOutcome.NamespaceReady ready && ready.created()) {
                         createdBeforeUpgrade = true;
@@ -205,7 +182,7 @@ final class OpeningRequest {
 
     private void logOnce(String fact, String reason) {
         if (logged.add(fact)) {
-            LOG.log(Level.WARNING, "cache '" + configured.namespace() + "' " + fact + ": " + reason);
+            LOG.log(Level.WARNING, "cache '" + namespace + "' " + fact + ": " + reason);
         }
     }
 }

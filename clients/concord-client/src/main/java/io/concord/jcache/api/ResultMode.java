@@ -1,0 +1,13 @@
+package io.concord.jcache.api;
+
+/** The resolved settings of a cache that apply only to cached methods, see {@link ConcordCache#resultMode}. */
+public record ResultMode(Values values, OnUnavailable onUnavailable) {
+    public boolean isLocal() {
+        return values == Values.LOCAL;
+    }
+
+    /** Returns whether calls fail during an outage. */
+    public boolean needsCluster() {
+        return onUnavailable == OnUnavailable.FAIL;
+    }
+}

@@ -1,0 +1,196 @@
+package io.concord.jcache.setup;
+
+import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.Values;
+import io.concord.settings.CacheOptions;
+import io.concord.settings.NearSettings;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import javax.cache.expiry.EternalExpiryPolicy;
+import javax.cache.expiry.ExpiryPolicy;
+import javax.cache.expiry.ModifiedExpiryPolicy;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which source wins for each setting of one cache, and logs the settings that have no effect. Thread-safe. */
+public final class SetupResolver {
+    private static final System.Logger LOG = System.getLogger(SetupResolver.class.getName());
+
+    /** Caches whose entries cannot be computed again: the default namespace, Hibernate's timestamps, Open Liberty's sessions. */
+    private static final Pattern IRREPLACEABLE = Pattern.compile(
+            "default|.*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)|com[.]ibm[.]ws[.]session[.].*");
+
+    private final String name;
+    private final CacheOptions client;
+    private final NearSettings near;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private final Set<ResultMode> modes = ConcurrentHashMap.newKeySet();
+    private ExpiryPolicy expiry = new EternalExpiryPolicy();
+    private Eviction ofFramework = Eviction.UNSET;
+    private boolean evictableIfEmpty;
+    private volatile boolean usedDirectly;
+
+    public SetupResolver(String name, CacheOptions client, NearSettings near) {
+        this.name = name;
+        this.client = client;
+        this.near = near;
+    }
+
+    /** Takes the creator's policy, or else the client's time to live: containers create caches without a policy. */
+    public synchronized void createdWith(ExpiryPolicy policy, @Nullable Duration ofClient) {
+        expiry = policy;
+        if (ofClient != null && CacheSetup.isUnset(policy)) {
+            expiry = new ModifiedExpiryPolicy(
+                    new javax.cache.expiry.Duration(TimeUnit.MILLISECONDS, ofClient.toMillis()));
+        } else if (ofClient != null) {
+            warn("concord.client.caches." + name
+                    + ".time-to-live has no effect: the cache was created with an expiry policy");
+        }
+    }
+
+    /** Adds a framework's expiry, which all other sources override. */
+    public synchronized void addExpiry(ExpiryPolicy wanted) {
+        if (expiry.equals(wanted)) {
+            return;
+        }
+        var setting = "the configured time-to-live or time-to-idle";
+        if (!CacheSetup.isUnset(expiry)) {
+            ignored(setting, "it has an expiry policy already, from its creator or from concord.client.caches");
+        } else if (isIrreplaceable()) {
+            ignored(setting, "its entries cannot be computed again");
+        } else {
+            expiry = wanted;
+        }
+    }
+
+    /** Adds a framework's sizes, which those of the client override. */
+    public synchronized void addEviction(Eviction eviction, boolean ifEmpty) {
+        var given = !eviction.equals(Eviction.UNSET);
+        if (given || ifEmpty) {
+            ofFramework = eviction;
+            evictableIfEmpty = ifEmpty && !isIrreplaceable();
+        }
+        if (given && isIrreplaceable()) {
+            warn("cache '" + name
+                    + "' ignores the eviction settings of the cache manager: its entries cannot be computed again");
+        }
+    }
+
+    public synchronized CacheSetup current() {
+        var own = new Eviction(ofCache(client.evictable()), ofCache(client.maxEntries()), ofCache(client.maxBytes()));
+        var other = isIrreplaceable() ? Eviction.UNSET : ofFramework;
+        var eviction = new Eviction(
+                evictable(own).or(() -> evictable(other)),
+                own.maxEntries().or(other::maxEntries),
+                own.maxBytes().or(other::maxBytes));
+        long localMax = own.maxEntries()
+                .or(ofFramework::maxEntries)
+                .filter(limit -> limit > 0)
+                .orElse((long) near.entriesMax());
+        return new CacheSetup(
+                expiry,
+                eviction,
+                evictableIfEmpty,
+                ofCache(near.modes()).orElse(near.mode()),
+                ofCache(near.sharing()).orElse(false),
+                (int) Math.min(localMax, Integer.MAX_VALUE));
+    }
+
+    private static Optional<Boolean> evictable(Eviction given) {
+        boolean hasLimit = given.maxEntries().orElse(0L) > 0 || given.maxBytes().orElse(0L) > 0;
+        return given.evictable().or(() -> hasLimit ? Optional.of(true) : Optional.empty());
+    }
+
+    /** Returns the mode of a new view for cached methods. */
+    public ResultMode mode(ResultPolicy policy) {
+        return policy.mode().orElseGet(() -> mode(Optional.empty(), Optional.empty()));
+    }
+
+    /** See {@link io.concord.jcache.api.ConcordCache#resultMode}. */
+    public ResultMode mode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
+        var place = values(values);
+        var mode = new ResultMode(
+                place,
+                chosen(client.onUnavailable(), onUnavailable, OnUnavailable::valueOf)
+                        .orElse(place == Values.LOCAL ? OnUnavailable.MISS : OnUnavailable.FAIL));
+        modes.add(mode);
+        if (mode.isLocal()) {
+            warnOfLocalLimit(current());
+        } else if (mode.onUnavailable() == OnUnavailable.STALE) {
+            warn("on-unavailable=stale acts like miss for cache '" + name + "': it needs values=local");
+        }
+        return mode;
+    }
+
+    private void warnOfLocalLimit(CacheSetup setup) {
+        var reason =
+                "each instance keeps up to " + setup.localEntriesMax() + " local values; change that with max-entries";
+        if (setup.eviction().maxBytes().orElse(0L) > 0) {
+            ignored("max-size", reason);
+        }
+        if (!setup.eviction().evictable().orElse(true)) {
+            ignored("evictable=false", reason);
+        }
+    }
+
+    private Values values(Optional<Values> ofAdapter) {
+        return chosen(client.values(), ofAdapter, Values::valueOf).orElse(Values.SHARED);
+    }
+
+    private <T> Optional<T> chosen(CacheOptions.Choice choice, Optional<T> ofAdapter, Function<String, T> parser) {
+        return ofCache(choice.ofCaches())
+                .map(parser)
+                .or(() -> ofAdapter)
+                .or(() -> choice.ofAll().map(parser));
+    }
+
+    /** Notes a call of JCache's own interface, which always uses the entries of the cluster. */
+    public void noteDirectUse() {
+        if (!usedDirectly) {
+            usedDirectly = true;
+            if (isLocal()) {
+                warn(
+                        "cache '" + name
+                                + "' is used through the JCache interface, where its values stay shared: values=local applies to Spring's caches and CDI's annotations");
+            }
+        }
+    }
+
+    /** Returns whether cached methods have local values, or will have them. */
+    public boolean isLocal() {
+        return modes.isEmpty()
+                ? values(Optional.empty()) == Values.LOCAL
+                : modes.stream().anyMatch(ResultMode::isLocal);
+    }
+
+    /** Returns whether any user of the cache fails during an outage. */
+    public boolean needsCluster() {
+        return usedDirectly || (modes.isEmpty() ? !isLocal() : modes.stream().anyMatch(ResultMode::needsCluster));
+    }
+
+    private boolean isIrreplaceable() {
+        return IRREPLACEABLE.matcher(name).matches();
+    }
+
+    private <T> Optional<T> ofCache(Map<String, T> byName) {
+        return Optional.ofNullable(byName.get(name));
+    }
+
+    private void ignored(String setting, String reason) {
+        warn(setting + " has no effect on cache '" + name + "': " + reason);
+    }
+
+    private void warn(String message) {
+        if (logged.add(message)) {
+            LOG.log(System.Logger.Level.WARNING, message);
+        }
+    }
+}
