@@ -43,6 +43,11 @@ final class AsynchronousResult {
                 || (HAS_REACTOR && ReactiveCalls.isReactive(method));
     }
 
+    /** Returns whether this thread must never wait, like an event loop. */
+    static boolean isOnNonBlockingThread() {
+        return HAS_REACTOR && ReactiveCalls.isOnNonBlockingThread();
+    }
+
     /** Returns the future of a read for Spring, which continues the call when it completes. */
     CompletableFuture<?> continueAfter(CompletionStage<?> stage) {
         read = MethodCall.completingWithin(call, stage);

@@ -3,6 +3,8 @@ package io.concord.spring;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.Values;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,9 @@ import org.springframework.util.unit.DataSize;
  * @param eviction whether the cache makes room, and at which size. If it is unset, a cache that the manager creates is evictable,
  *     unless its namespace has entries already
  * @param readsRenew whether each read restarts the time to live, which makes it a time to idle
+ * @param values whether values are in the cluster or in each instance; if empty, {@code concord.client.values} decides
+ * @param onUnavailableSet whether {@code onUnavailable} applies. Otherwise {@code concord.client.on-unavailable} decides, whose
+ *     default is {@code fail} for shared values and {@code miss} for local ones
  */
 public record CacheSettings(
         Optional<Duration> timeToLive,
@@ -42,7 +47,9 @@ public record CacheSettings(
         boolean awaitWrites,
         Set<String> tags,
         Eviction eviction,
-        boolean readsRenew) {
+        boolean readsRenew,
+        Optional<Values> values,
+        boolean onUnavailableSet) {
     /**
      * Entries never expire, keys have no prefix, null is cached, failures are thrown, writes are awaited, and there are no tags.
      */
@@ -53,6 +60,34 @@ public record CacheSettings(
         timeToLive.ifPresent(CacheSettings::requirePositive);
         tags = Set.copyOf(tags);
         ConcordCaches.requireTags(tags);
+        if (onIncompatibleValue == Fallback.STALE) {
+            throw new IllegalArgumentException("on-incompatible-value is stale; it must be fail or miss");
+        }
+    }
+
+    /** Creates settings that leave the place of the values to the client, and with {@link Fallback#FAIL} also outages. */
+    public CacheSettings(
+            Optional<Duration> timeToLive,
+            String keyPrefix,
+            boolean allowNullValues,
+            Fallback onIncompatibleValue,
+            Fallback onUnavailable,
+            boolean awaitWrites,
+            Set<String> tags,
+            Eviction eviction,
+            boolean readsRenew) {
+        this(
+                timeToLive,
+                keyPrefix,
+                allowNullValues,
+                onIncompatibleValue,
+                onUnavailable,
+                awaitWrites,
+                tags,
+                eviction,
+                readsRenew,
+                Optional.empty(),
+                onUnavailable != Fallback.FAIL);
     }
 
     /** Creates settings that leave eviction unset. */
@@ -102,7 +137,7 @@ public record CacheSettings(
         return expiring(duration, false);
     }
 
-    /** Lets entries expire after their last read or write. Replaces a time to live. Each hit then costs as much as a write. */
+    /** Lets entries expire after their last read or write. Replaces a time to live. A shared hit then costs as much as a write. */
     public CacheSettings withTimeToIdle(Duration duration) {
         return expiring(duration, true);
     }
@@ -141,7 +176,19 @@ public record CacheSettings(
     }
 
     public CacheSettings withOnUnavailable(Fallback fallback) {
-        return changed(copy -> copy.onUnavailable = fallback);
+        return changed(copy -> {
+            copy.onUnavailable = fallback;
+            copy.onUnavailableSet = true;
+        });
+    }
+
+    /** Chooses the place of the values, see {@code docs/caches/local-caches.md}. */
+    public CacheSettings withValues(Values place) {
+        return changed(copy -> copy.values = Optional.of(place));
+    }
+
+    Optional<OnUnavailable> outageChoice() {
+        return onUnavailableSet ? Optional.of(OnUnavailable.valueOf(onUnavailable.name())) : Optional.empty();
     }
 
     /** Returns settings with which writes do not block, for threads that call a cache directly and must not wait. */
@@ -188,7 +235,9 @@ public record CacheSettings(
                 copy.awaitWrites,
                 copy.tags,
                 copy.eviction,
-                copy.readsRenew);
+                copy.readsRenew,
+                copy.values,
+                copy.onUnavailableSet);
     }
 
     /** The components while they are changed. */
@@ -202,5 +251,7 @@ public record CacheSettings(
         Set<String> tags = tags();
         Eviction eviction = eviction();
         boolean readsRenew = readsRenew();
+        Optional<Values> values = values();
+        boolean onUnavailableSet = onUnavailableSet();
     }
 }

@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.ChangeGroup;
+import io.concord.jcache.api.Outage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

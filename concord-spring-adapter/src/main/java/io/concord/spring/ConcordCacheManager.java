@@ -5,6 +5,7 @@ import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.Outage;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -176,8 +177,8 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
      * If the manager is transaction-aware, an eviction within a Spring transaction takes place after its commit.
      *
      * <p>Values with the tag that are being loaded are not stored. Writes with tags that this manager has already started are
-     * awaited, so that their entries are removed too. Fails while the cluster is unavailable, whatever the settings of the
-     * caches. A failure after a commit is logged and counted for each open cache, unless the builder says otherwise.
+     * awaited, so that their entries are removed too. Fails while the cluster is unavailable, unless the manager {@link
+     * #worksWithoutCluster}: then the eviction is resent later. A failure after a commit is logged and counted for each open cache, unless the builder says otherwise.
      *
      * @param tag 1 to 128 bytes of UTF-8
      */
@@ -200,15 +201,36 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             evictAtEnd(transaction, tag, true);
         }
         opened.values().forEach(ConcordSpringCache::forgetMiss);
+        ConcordCaches.requireTags(List.of(tag));
+        // Only an open cache can remember the eviction.
+        var lenient = !opened.isEmpty() && worksWithoutCluster();
+        if (lenient && outage.isPresent()) {
+            evictTagLater(tag);
+            return 0;
+        }
         try {
             awaitAll(opened, CachedResults::beforeTagEviction);
             return getCacheManager().unwrap(ConcordCaches.class).evictTag(tag);
         } catch (ConcordCacheException e) {
             if (Outage.isUnavailable(e)) {
-                opened.values().forEach(cache -> cache.results().evictTagLater(tag));
+                evictTagLater(tag);
+            }
+            if (lenient && outage.explains(opened.keys().nextElement(), e)) {
+                return 0;
             }
             throw e;
         }
+    }
+
+    private void evictTagLater(String tag) {
+        opened.values().forEach(cache -> cache.results().evictTagLater(tag));
+    }
+
+    /** Returns whether this manager uses local values, and none of its open caches fails during an outage. */
+    public boolean worksWithoutCluster() {
+        var caches = getCacheManager().unwrap(ConcordCaches.class);
+        return caches.worksWithoutCluster()
+                || (!caches.getCacheNames().iterator().hasNext() && given.isLocalByDefault());
     }
 
     private void evictAtEnd(CacheTransaction transaction, String tag, boolean repeated) {

@@ -1,8 +1,10 @@
 package io.concord.spring;
 
+import io.concord.jcache.api.Values;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
@@ -156,6 +158,10 @@ public final class ConcordCacheManagerBuilder {
 
     boolean isCreatingOnDemand() {
         return creatingOnDemand;
+    }
+
+    boolean isLocalByDefault() {
+        return defaults.values().equals(Optional.of(Values.LOCAL));
     }
 
     boolean hasStatistics() {

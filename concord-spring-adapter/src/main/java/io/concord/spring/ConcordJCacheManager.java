@@ -3,6 +3,7 @@ package io.concord.spring;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.Outage;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -2,6 +2,7 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.Outage;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -28,6 +29,9 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
  * <p>{@code retrieve} waits for the cluster only in a thread's transaction, and for a method of {@code @Async}. Otherwise, code that
  * depends on its result runs on the manager's executor. All other methods
  * wait for the cluster, at most {@code concord.client.timeout-millis}, unless {@link CacheSettings#awaitWrites} says otherwise.
+ *
+ * <p>With {@link #isLocal local values}, each JVM keeps and loads its own objects, for any key. See {@code
+ * docs/caches/local-caches.md}.
  */
 public class ConcordSpringCache extends AbstractValueAdaptingCache {
     private final ConcordCache<Object, Object> cache;
@@ -57,7 +61,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         super(settings.allowNullValues());
         this.cache = cache;
         this.settings = settings;
-        this.reach = new Reach(cache.getName(), settings, outage, given.tagResolver());
+        this.reach = new Reach(cache, settings, outage, given.tagResolver());
         this.results = cache.results(reach);
         this.continuations = given.continuations();
         this.puts = new Puts(this, results, reach, directMisses);
@@ -77,6 +81,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     public final CacheSettings getSettings() {
         return settings;
+    }
+
+    /** Returns whether the values stay in this instance. */
+    public final boolean isLocal() {
+        return results.isLocal();
     }
 
     /** Returns how many changes failed after their transaction had committed. Each of them is logged. */
@@ -278,7 +287,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         if (call == null || (!call.isAsynchronous() && Reach.currentTransaction() != null)) {
             return Stages.await(start.get());
         }
-        var blocks = call.isAsynchronous() && retrievals.staysOnThread(call);
+        var blocks = call.isAsynchronous() && Retrievals.waitsForCluster(call);
         return call.changes().run(new CallChanges.Write(start, blocks, continuations, report), immediately);
     }
 }

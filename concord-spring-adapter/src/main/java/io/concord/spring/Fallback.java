@@ -6,5 +6,8 @@ public enum Fallback {
     FAIL,
 
     /** Continues as if the entry did not exist. */
-    MISS
+    MISS,
+
+    /** Only for an outage: local values still answer, although they may be old. Otherwise like {@link #MISS}. */
+    STALE
 }

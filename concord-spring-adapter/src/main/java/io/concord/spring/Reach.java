@@ -1,13 +1,17 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,11 +37,13 @@ final class Reach implements ResultPolicy {
     final AtomicLong failuresAfterCommit = new AtomicLong();
     private final String name;
     private final CacheSettings settings;
+    private final ResultMode mode;
     private final Outage outage;
     private final TagResolver resolver;
 
-    Reach(String name, CacheSettings settings, Outage outage, TagResolver resolver) {
-        this.name = name;
+    Reach(ConcordCache<?, ?> cache, CacheSettings settings, Outage outage, TagResolver resolver) {
+        this.name = cache.getName();
+        this.mode = cache.resultMode(settings.values(), settings.outageChoice());
         this.settings = settings;
         this.outage = outage;
         this.resolver = resolver;
@@ -47,6 +53,11 @@ final class Reach implements ResultPolicy {
 
     static @Nullable CacheTransaction currentTransaction() {
         return HAS_TRANSACTIONS ? Transactions.current() : null;
+    }
+
+    @Override
+    public Optional<ResultMode> mode() {
+        return Optional.of(mode);
     }
 
     @Override
@@ -81,7 +92,7 @@ final class Reach implements ResultPolicy {
 
     @Override
     public boolean isOffline() {
-        return settings.onUnavailable() == Fallback.MISS && outage.isPresent();
+        return !mode.needsCluster() && outage.isPresent();
     }
 
     @Override
@@ -93,11 +104,7 @@ final class Reach implements ResultPolicy {
         if (failure instanceof UndecodableException) {
             return settings.onIncompatibleValue() == Fallback.MISS;
         }
-        var forgiven = settings.onUnavailable() == Fallback.MISS && Outage.isUnavailable(failure);
-        if (forgiven && !(failure.getCause() instanceof InterruptedException)) {
-            outage.began(name, failure);
-        }
-        return forgiven;
+        return !mode.needsCluster() && outage.explains(name, failure);
     }
 
     @Override

@@ -24,6 +24,10 @@ final class ReactiveCalls {
 
     private ReactiveCalls() {}
 
+    static boolean isOnNonBlockingThread() {
+        return Schedulers.isInNonBlockingThread();
+    }
+
     static boolean isReactive(Method method) {
         var adapter = ADAPTERS.getAdapter(method.getReturnType());
         return (adapter != null && method.getReturnType().isAssignableFrom(adapter.getReactiveType()))

@@ -30,8 +30,8 @@ final class Retrievals {
         this.continuations = continuations;
     }
 
-    /** Returns whether this thread waits for the cluster, and runs the method itself. No other place decides that. */
-    boolean staysOnThread(@Nullable MethodCall call) {
+    /** Returns whether this thread waits for the cluster, and runs the method itself even with shared values. */
+    static boolean waitsForCluster(@Nullable MethodCall call) {
         return (call == null || call.isOnCallersThread())
                 && (Reach.currentTransaction() != null || (call != null && CachedMethod.isOfAsync(call)));
     }
@@ -39,15 +39,22 @@ final class Retrievals {
     /** Completes with the stored value or null. Returns null for a method's miss that is known at once, as Spring allows. */
     @Nullable CompletableFuture<?> read(Object key, UnaryOperator<@Nullable Object> wrap) {
         var call = MethodCall.current();
-        var stays = staysOnThread(call);
+        var waits = waitsForCluster(call);
+        var stays = waits || (call != null && results.isLocal());
         var evicted = call == null ? null : call.settleChanges();
         var asked = results.getAsync(key).toCompletableFuture();
         var read =
                 evicted == null ? asked : evicted.thenCompose(settled -> asked).toCompletableFuture();
+        if (stays && !waits && !read.isDone() && AsynchronousResult.isOnNonBlockingThread()) {
+            // A miss is always correct, and keeps the method on this thread.
+            read = CompletableFuture.completedFuture(null);
+        }
         var known = (stays || read.isDone())
                 && read.handle((found, failure) -> failure == null).join();
         if (call == null) {
-            var ended = stays ? read : read.whenCompleteAsync((found, failure) -> {}, continuations);
+            var ended = stays || (known && results.isLocal())
+                    ? read
+                    : read.whenCompleteAsync((found, failure) -> {}, continuations);
             return MethodCall.completingWithin(null, ended.thenApply(wrap));
         }
         var result = call.asynchronous();
@@ -75,8 +82,11 @@ final class Retrievals {
     /** Completes with the stored value, which one caller of all instances loads. */
     CompletionStage<Object> load(Object key, Supplier<CompletionStage<Object>> loader) {
         var call = MethodCall.current();
-        if (staysOnThread(call)) {
+        if (waitsForCluster(call)) {
             return loadHere(key, loader);
+        }
+        if (results.isLocal()) {
+            return loadLocally(call, key, loader);
         }
         if (call == null) {
             return results.getAsync(key, loader, continuations)
@@ -93,6 +103,22 @@ final class Retrievals {
                         : loading);
         return results.getAsync(key, body, continuations)
                 .whenCompleteAsync((stored, failure) -> {}, result.withContext(continuations));
+    }
+
+    /** Runs the method here, but does not wait for the load of another caller. If that load is outdated, the method runs on the pool. */
+    private CompletionStage<Object> loadLocally(
+            @Nullable MethodCall call, Object key, Supplier<CompletionStage<Object>> loader) {
+        var ready = results.whenReady().toCompletableFuture();
+        if (!ready.isDone() && AsynchronousResult.isOnNonBlockingThread()) {
+            return loader.get();
+        }
+        ready.join();
+        Executor context = call == null ? Runnable::run : call.asynchronous().withContext(Runnable::run);
+        var thread = new WaitingThread(continuations);
+        var loaded = results.getAsync(
+                key, () -> CompletableFuture.supplyAsync(loader, context).thenCompose(stage -> stage), thread);
+        thread.runQueued();
+        return loaded;
     }
 
     /** Waits for the cluster and for the loads of other callers, but not for the method's own future. */

@@ -40,6 +40,15 @@ final class WaitingThread implements Executor {
         }
     }
 
+    /** Runs the steps that are due now, and waits for no others. */
+    void runQueued() {
+        for (var step = steps.poll(); step != null; step = steps.poll()) {
+            step.run();
+        }
+        release();
+        work();
+    }
+
     private Runnable next() {
         try {
             return steps.take();

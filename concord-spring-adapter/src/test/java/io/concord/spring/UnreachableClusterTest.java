@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.jcache.api.ConcordCacheException;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.UnavailableException;
 import java.io.IOException;
 import java.net.InetAddress;

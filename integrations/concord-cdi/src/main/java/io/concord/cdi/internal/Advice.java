@@ -67,7 +67,9 @@ record Advice(
 
     private static void settle(ChangeGroup changes) {
         try {
-            changes.settle((policy, rounds) -> rounds).toCompletableFuture().join();
+            changes.settle((policy, rounds) -> policy instanceof MethodCache cache ? cache.awaited(rounds) : rounds)
+                    .toCompletableFuture()
+                    .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

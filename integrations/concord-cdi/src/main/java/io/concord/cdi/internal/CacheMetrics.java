@@ -43,7 +43,10 @@ public class CacheMetrics {
         gauge("cache.misses", tag, statistics::getCacheMisses);
         gauge("cache.puts", tag, statistics::getCachePuts);
         gauge("cache.removals", tag, statistics::getCacheRemovals);
-        gauge("cache.local.hits", tag, cache.unwrap(NearCacheStatistics.class)::localHits);
+        var near = cache.unwrap(NearCacheStatistics.class);
+        gauge("cache.local.hits", tag, near::localHits);
+        gauge("cache.local.entries", tag, near::localEntries);
+        gauge("cache.stale.hits", tag, near::staleHits);
         if (used.ofMethods() != null) {
             gauge("cache.unstored.results", tag, used.ofMethods()::unstoredResults);
         }

@@ -2,7 +2,9 @@ package io.concord.cdi.internal;
 
 import io.concord.cdi.NamedCache;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.Outage;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public class Caches {
     private final Set<String> created = ConcurrentHashMap.newKeySet();
     private final Map<Cache<?, ?>, MethodCache> ofMethods = new ConcurrentHashMap<>();
+    private final Map<CacheManager, Outage> outages = new ConcurrentHashMap<>();
 
     @Inject
     CacheManager manager;
@@ -46,7 +49,8 @@ public class Caches {
 
     /** Opens the manager, so that invalid settings stop the deployment. */
     void start(
-            @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class) Object application) {
+            @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class)
+                    Object application) {
         manager.getURI();
         extension.atEnd(() ->
                 ofMethods.values().stream().map(MethodCache::flush).toList().forEach(CompletableFuture::join));
@@ -87,10 +91,15 @@ public class Caches {
         }
         ofMethods.keySet().removeIf(Cache::isClosed);
         concord.useForResults(Eviction.UNSET, created.contains(cache.getName()));
+        outages.keySet().removeIf(CacheManager::isClosed);
+        var outage = outages.computeIfAbsent(
+                concord.getCacheManager(), owner -> new Outage(owner.unwrap(ConcordCaches.class)::pingAsync));
         var opened = ofMethods.computeIfAbsent(
                 concord,
                 absent -> new MethodCache(
-                        concord, OptionalApi.TRANSACTIONS.isPresent() ? JtaTransactions.of(beans) : Transactions.NONE));
+                        concord,
+                        OptionalApi.TRANSACTIONS.isPresent() ? JtaTransactions.of(beans) : Transactions.NONE,
+                        outage));
         used.fire(new Used(concord, opened));
         return opened;
     }

@@ -13,11 +13,14 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Reports whether a majority of the cluster answers a read. */
+/** Reports whether a majority of the cluster answers a read, or the caches work without it. */
 @Readiness
 @ApplicationScoped
 public class ClusterHealth implements HealthCheck {
-    private static final int WAIT_SECONDS = 2;
+    private static final int WAIT_MILLIS = 2_000;
+
+    /** Probes often wait only one second. */
+    private static final int OPTIONAL_WAIT_MILLIS = 500;
 
     @Inject
     BeanManager beans;
@@ -26,17 +29,20 @@ public class ClusterHealth implements HealthCheck {
     public HealthCheckResponse call() {
         var manager = (CacheManager) withoutProxy(beans.resolve(beans.getBeans(CacheManager.class)));
         var response = HealthCheckResponse.named("concord");
+        var caches = manager.unwrap(ConcordCaches.class);
+        var optional = caches.worksWithoutCluster();
         try {
-            manager.unwrap(ConcordCaches.class)
-                    .pingAsync()
+            caches.pingAsync()
                     .toCompletableFuture()
-                    .orTimeout(WAIT_SECONDS, TimeUnit.SECONDS)
+                    .orTimeout(optional ? OPTIONAL_WAIT_MILLIS : WAIT_MILLIS, TimeUnit.MILLISECONDS)
                     .join();
             return response.up().build();
         } catch (CompletionException e) {
             // The endpoint is public, and the message has the addresses of the cluster.
             var error = e.getCause() instanceof RefusedException refused ? refused.code() : "unavailable";
-            return response.down().withData("error", error).build();
+            return response.status(optional && !(e.getCause() instanceof RefusedException))
+                    .withData("error", error)
+                    .build();
         }
     }
 

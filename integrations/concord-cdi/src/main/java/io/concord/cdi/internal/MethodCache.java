@@ -4,6 +4,8 @@ import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.IndeterminateException;
+import io.concord.jcache.api.Outage;
+import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.UndecodableException;
@@ -11,6 +13,7 @@ import io.concord.jcache.api.UnsupportedKeyException;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -34,13 +37,17 @@ final class MethodCache implements ResultPolicy {
 
     private final String name;
     private final Transactions transactions;
+    private final ResultMode mode;
+    private final Outage outage;
     private final CachedResults results;
     private final AtomicLong unstored = new AtomicLong();
     private final AtomicLong warnedMinute = new AtomicLong(Long.MIN_VALUE);
 
-    MethodCache(ConcordCache<Object, Object> cache, Transactions transactions) {
+    MethodCache(ConcordCache<Object, Object> cache, Transactions transactions, Outage outage) {
         this.name = cache.getName();
         this.transactions = transactions;
+        this.outage = outage;
+        this.mode = cache.resultMode(Optional.empty(), Optional.empty());
         this.results = cache.results(this);
     }
 
@@ -122,8 +129,7 @@ final class MethodCache implements ResultPolicy {
 
     private void write(Supplier<CompletionStage<?>> write, Supplier<CompletionStage<?>> cautious) {
         try {
-            transactions
-                    .start(transaction -> with(TRANSACTION, transaction, write), cautious)
+            awaited(transactions.start(transaction -> with(TRANSACTION, transaction, write), cautious))
                     .toCompletableFuture()
                     .join();
         } catch (CompletionException e) {
@@ -132,6 +138,30 @@ final class MethodCache implements ResultPolicy {
             }
             notStored(e.getCause());
         }
+    }
+
+    /** Returns the stage that the caller of a write waits for. The client resends a write that an outage has stopped. */
+    CompletionStage<?> awaited(CompletionStage<?> write) {
+        return isOffline()
+                ? CompletableFuture.completedFuture(false)
+                : write.<Object>thenApply(done -> true)
+                        .exceptionallyCompose(failure -> isTolerated(failure)
+                                ? CompletableFuture.completedFuture(false)
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private boolean isTolerated(Throwable failure) {
+        return !mode.needsCluster() && outage.explains(name, failure);
+    }
+
+    @Override
+    public Optional<ResultMode> mode() {
+        return Optional.of(mode);
+    }
+
+    @Override
+    public boolean isOffline() {
+        return !mode.needsCluster() && outage.isPresent();
     }
 
     private static <T, R extends @Nullable Object> R with(ThreadLocal<T> local, @Nullable T value, Supplier<R> action) {
@@ -169,7 +199,9 @@ final class MethodCache implements ResultPolicy {
 
     @Override
     public boolean isMiss(Throwable failure) {
-        return failure instanceof UnsupportedKeyException || failure instanceof UndecodableException;
+        return failure instanceof UnsupportedKeyException
+                || failure instanceof UndecodableException
+                || isTolerated(failure);
     }
 
     @Override
@@ -193,7 +225,7 @@ final class MethodCache implements ResultPolicy {
 
     @Override
     public CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
-        return logged(write, "transaction");
+        return logged(awaited(write), "transaction");
     }
 
     private CompletableFuture<?> logged(CompletionStage<?> write, String ended) {

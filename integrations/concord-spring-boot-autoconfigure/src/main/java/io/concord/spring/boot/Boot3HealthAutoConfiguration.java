@@ -57,25 +57,30 @@ final class Boot3HealthAutoConfiguration {
     /** Looks up the other beans at each check, because Spring creates a factory bean before its post-processors. */
     private static Boot3.Implementation indicator(BeanFactory beans, Supplier<CacheManager> manager) {
         return new Boot3.Implementation(Boot3.type(Boot3.HEALTH_INDICATOR), arguments -> {
-            var builder = check(manager.get(), beans.getBean(ConcordHealthProperties.class));
+            var builder = check(manager.get(), beans);
             return Boot3.call(builder.getClass(), builder, "build");
         });
     }
 
-    private static Object check(CacheManager manager, ConcordHealthProperties properties) {
+    private static Object check(CacheManager manager, BeanFactory beans) {
         if (!(manager.getCachingProvider() instanceof ConcordCachingProvider)) {
             return builder("unknown");
         }
-        var ping = ClusterPing.of(manager.unwrap(ConcordCaches.class), properties.timeout());
+        var caches = manager.unwrap(ConcordCaches.class);
+        var spring = beans.getBeanProvider(ConcordCacheManager.class).getIfUnique();
+        var ping = ClusterPing.of(
+                caches,
+                beans.getBean(ConcordHealthProperties.class).timeout(),
+                spring == null ? caches.worksWithoutCluster() : spring.worksWithoutCluster());
         if (ping.error() == null) {
             return builder("up");
         }
         if (ping.cause() != null) {
             LOG.log(Level.WARNING, ClusterPing.FAILED, ping.cause());
         }
-        var down = builder("down");
-        Boot3.call(down.getClass(), down, "withDetail", "error", ping.error());
-        return down;
+        var health = builder(ping.isUp() ? "up" : "down");
+        Boot3.call(health.getClass(), health, "withDetail", "error", ping.error());
+        return health;
     }
 
     private static Object builder(String status) {

@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.Fallback;
 import java.time.Duration;
@@ -19,8 +20,8 @@ import org.springframework.util.unit.DataSize;
  * @param tags Tags of every entry, at most 8.
  * @param onIncompatibleValue What happens if this version of the application cannot decode an entry: 'fail' throws an exception
  *     (default), 'miss' ignores and replaces the entry.
- * @param onUnavailable What happens while the cluster does not answer: 'fail' throws an exception (default), 'miss' continues
- *     without the cache.
+ * @param onUnavailable What happens while the cluster does not answer: 'fail' throws an exception (default for shared
+ *     values), 'miss' continues without the cache (default for local values), 'stale' keeps answering with local values.
  * @param allowNullValues Whether null results of methods are cached like any other result. By default, they are.
  * @param awaitWrites Whether put, evict and clear wait for the cluster. By default, they do. Otherwise they block no thread, and
  *     failures are logged.
@@ -30,8 +31,10 @@ import org.springframework.util.unit.DataSize;
  * @param nearCache Whether reads may use values in the application's memory: 'off', 'validated', 'bounded' or 'coherent'. For
  *     the defaults, 'concord.client.near-cache' overrides it.
  * @param shareValues Whether hits in memory return the same object even if it is mutable. Only for single caches.
- * @param timeToIdle Time after the last read or write at which an entry expires, instead of a time to live. Each hit then costs
- *     as much as a write.
+ * @param timeToIdle Time after the last read or write at which an entry expires, instead of a time to live. A shared hit then
+ *     costs as much as a write.
+ * @param values Whether values are in the cluster ('shared', the default) or stay in each instance ('local'). For the defaults,
+ *     'concord.client.values' overrides it.
  */
 public record CacheEntryProperties(
         @Nullable Duration timeToLive,
@@ -46,9 +49,42 @@ public record CacheEntryProperties(
         @Nullable DataSize maxSize,
         @Nullable String nearCache,
         @Nullable Boolean shareValues,
-        @Nullable Duration timeToIdle) {
+        @Nullable Duration timeToIdle,
+        @Nullable Values values) {
     @ConstructorBinding
     public CacheEntryProperties {}
+
+    /** Creates settings that take {@code values} from the defaults. */
+    public CacheEntryProperties(
+            @Nullable Duration timeToLive,
+            @Nullable String keyPrefix,
+            @Nullable Set<String> tags,
+            @Nullable Fallback onIncompatibleValue,
+            @Nullable Fallback onUnavailable,
+            @Nullable Boolean allowNullValues,
+            @Nullable Boolean awaitWrites,
+            @Nullable Boolean evictable,
+            @Nullable Long maxEntries,
+            @Nullable DataSize maxSize,
+            @Nullable String nearCache,
+            @Nullable Boolean shareValues,
+            @Nullable Duration timeToIdle) {
+        this(
+                timeToLive,
+                keyPrefix,
+                tags,
+                onIncompatibleValue,
+                onUnavailable,
+                allowNullValues,
+                awaitWrites,
+                evictable,
+                maxEntries,
+                maxSize,
+                nearCache,
+                shareValues,
+                timeToIdle,
+                null);
+    }
 
     /** Creates settings that take {@code evictable} and the limits from the defaults. */
     public CacheEntryProperties(
@@ -128,7 +164,9 @@ public record CacheEntryProperties(
                 Objects.requireNonNullElse(awaitWrites, settings.awaitWrites()),
                 settings.tags(),
                 settings.eviction(),
-                settings.readsRenew());
+                settings.readsRenew(),
+                settings.values(),
+                settings.onUnavailableSet());
     }
 
     /** Changes one setting. If the value is refused, the exception names its property. */

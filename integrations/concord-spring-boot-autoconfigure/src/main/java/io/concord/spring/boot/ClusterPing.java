@@ -1,6 +1,7 @@
 package io.concord.spring.boot;
 
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.Outage;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -12,16 +13,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param error null if a majority of the cluster has answered
  * @param cause the exception behind the error, if there is one
+ * @param isUp whether the application is healthy, which it can be in spite of an error
  */
-record ClusterPing(@Nullable String error, @Nullable Throwable cause) {
+record ClusterPing(@Nullable String error, @Nullable Throwable cause, boolean isUp) {
     static final String FAILED = "the Concord cluster does not answer";
 
-    static ClusterPing of(ConcordCaches caches, Duration wait) {
+    /** Probes often wait only one second. */
+    private static final long OPTIONAL_WAIT_MILLIS = 500;
+
+    /** @param optional whether the application works during an outage; a refused token is no outage */
+    static ClusterPing of(ConcordCaches caches, Duration wait, boolean optional) {
+        if (!optional) {
+            return of(caches, wait);
+        }
+        var ping = of(caches, Duration.ofMillis(Math.min(wait.toMillis(), OPTIONAL_WAIT_MILLIS)));
+        return ping.cause == null || Outage.isUnavailable(ping.cause) ? new ClusterPing(ping.error, null, true) : ping;
+    }
+
+    private static ClusterPing of(ConcordCaches caches, Duration wait) {
         try {
             caches.pingAsync().toCompletableFuture().get(wait.toMillis(), TimeUnit.MILLISECONDS);
-            return new ClusterPing(null, null);
+            return new ClusterPing(null, null, true);
         } catch (TimeoutException e) {
-            return new ClusterPing("no answer within " + wait.toMillis() + " ms", null);
+            return new ClusterPing("no answer within " + wait.toMillis() + " ms", null, false);
         } catch (ExecutionException e) {
             return failed(e.getCause() == null ? e : e.getCause());
         } catch (InterruptedException e) {
@@ -31,6 +45,6 @@ record ClusterPing(@Nullable String error, @Nullable Throwable cause) {
     }
 
     private static ClusterPing failed(Throwable cause) {
-        return new ClusterPing(cause.toString(), cause);
+        return new ClusterPing(cause.toString(), cause, false);
     }
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes the statistics of a cache as Micrometer's cache meters. The meters stay zero unless {@code
- * concord.cache.enable-statistics} is set. There is no meter for the number of entries, because each reading would need a request
- * to the cluster.
+ * concord.cache.enable-statistics} is set. Only local values have a meter for their number, because that of shared entries
+ * would need a request to the cluster.
  */
 final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
     private final String name;
@@ -28,7 +28,9 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
 
     @Override
     protected @Nullable Long size() {
-        return null;
+        return cache.isLocal()
+                ? cache.getNativeCache().unwrap(NearCacheStatistics.class).localEntries()
+                : null;
     }
 
     @Override
@@ -66,6 +68,10 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
         FunctionCounter.builder("cache.local.hits", near, NearCacheStatistics::localHits)
                 .tags(tags)
                 .description("Hits of the cache " + name + " that needed no request to the cluster")
+                .register(registry);
+        FunctionCounter.builder("cache.stale.hits", near, NearCacheStatistics::staleHits)
+                .tags(tags)
+                .description("Hits of the cache " + name + " during an outage, whose values may be old")
                 .register(registry);
         FunctionCounter.builder("cache.recalls", near, NearCacheStatistics::recalls)
                 .tags(tags)

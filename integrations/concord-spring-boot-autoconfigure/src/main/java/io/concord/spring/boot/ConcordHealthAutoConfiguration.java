@@ -38,7 +38,9 @@ public final class ConcordHealthAutoConfiguration {
         ConcordHealthIndicator concordHealthContributor(
                 ConcordCacheManager manager, ConcordHealthProperties properties) {
             return new ConcordHealthIndicator(
-                    manager.getCacheManager().unwrap(ConcordCaches.class), properties.timeout());
+                    manager.getCacheManager().unwrap(ConcordCaches.class),
+                    properties.timeout(),
+                    manager::worksWithoutCluster);
         }
     }
 

@@ -2,30 +2,38 @@ package io.concord.spring.boot;
 
 import io.concord.jcache.api.ConcordCaches;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
  * Reports whether a majority of the cluster answers a read. Has its own time limit, because an operation of the client may take
- * longer than a health check should.
+ * longer than a health check should. Stays up in an outage if the caches {@link ConcordCaches#worksWithoutCluster work without the
+ * cluster}.
  */
 public class ConcordHealthIndicator extends AbstractHealthIndicator {
     private final ConcordCaches caches;
     private final Duration wait;
+    private final BooleanSupplier optional;
 
     public ConcordHealthIndicator(ConcordCaches caches, Duration wait) {
+        this(caches, wait, caches::worksWithoutCluster);
+    }
+
+    ConcordHealthIndicator(ConcordCaches caches, Duration wait, BooleanSupplier optional) {
         super(ClusterPing.FAILED);
+        this.optional = optional;
         this.caches = caches;
         this.wait = wait;
     }
 
     @Override
     protected void doHealthCheck(Health.Builder builder) throws Exception {
-        var ping = ClusterPing.of(caches, wait);
+        var ping = ClusterPing.of(caches, wait, optional.getAsBoolean());
         if (ping.cause() != null) {
             builder.down(ping.cause());
         } else if (ping.error() != null) {
-            builder.down().withDetail("error", ping.error());
+            (ping.isUp() ? builder.up() : builder.down()).withDetail("error", ping.error());
         } else {
             builder.up();
         }

@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import io.concord.jcache.api.Values;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -9,15 +10,21 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 
-/** Gives the near cache settings of {@link CacheEntryProperties} to the client, which checks and applies them. */
+/** Gives the near cache settings and {@code values} of {@link CacheEntryProperties} to the client, which checks and applies them. */
 final class NearCacheKeys {
-    record Near(@Nullable String nearCache, @Nullable Boolean shareValues) {}
+    record Near(
+            @Nullable String nearCache,
+            @Nullable Boolean shareValues,
+            @Nullable Values values) {}
 
     private NearCacheKeys() {}
 
     static void addTo(Properties settings, Environment environment) {
         var binder = Binder.get(environment);
         var prefix = ConcordCacheProperties.PREFIX;
+        // Also finds the environment variable, which overrides the defaults.
+        binder.bind(ConcordClientProperties.PREFIX + ".values", String.class)
+                .ifBound(values -> add(settings, "values", values));
         binder.bind(prefix + ".defaults", Near.class).ifBound(near -> {
             if (Objects.requireNonNullElse(near.shareValues(), false)) {
                 throw new InvalidConfigurationPropertyValueException(
@@ -26,12 +33,14 @@ final class NearCacheKeys {
                         "Set it for each cache whose values the application never changes.");
             }
             add(settings, "near-cache", near.nearCache());
+            add(settings, "values", near.values());
         });
         binder.bind(prefix + ".caches", Bindable.mapOf(String.class, Near.class))
                 .orElseGet(Map::of)
                 .forEach((name, near) -> {
                     add(settings, "caches." + name + ".near-cache", near.nearCache());
                     add(settings, "caches." + name + ".share-values", near.shareValues());
+                    add(settings, "caches." + name + ".values", near.values());
                 });
     }
 
