@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
@@ -193,6 +194,8 @@ class CachePropertiesTest {
 
                         assertThat(failure != null).isEqualTo(thrown);
                     } finally {
+                        TransactionSynchronizationUtils.triggerAfterCompletion(
+                                TransactionSynchronization.STATUS_COMMITTED);
                         TransactionSynchronizationManager.clearSynchronization();
                     }
                 });
