@@ -76,6 +76,11 @@ record Target(@Nullable Namespace namespace, @Nullable EntryName entry, long byt
         }
 
         @Override
+        public Target changes(BatchOperation.Changes changes) {
+            return range(null, 1);
+        }
+
+        @Override
         public Target contains(BatchOperation.Contains contains) {
             return entry(contains.at(), 0, 0);
         }
@@ -88,6 +93,9 @@ record Target(@Nullable Namespace namespace, @Nullable EntryName entry, long byt
         @Override
         public Target write(BatchOperation.Write write) {
             var change = write.change() instanceof DataOperation.Fill fill ? fill.put() : write.change();
+            if (change instanceof DataOperation.Invalidate invalidate) {
+                return entry(invalidate.at(), invalidate.tags().bytes(), 0);
+            }
             if (change instanceof DataOperation.OnEntry one) {
                 return entry(one.at(), change instanceof DataOperation.Put put ? contentBytes(put) : 0, 1);
             }

@@ -46,6 +46,11 @@ record BatchReads(KeyspaceView view, CacheUse use, Author caller) implements Bat
     }
 
     @Override
+    public Outcome changes(BatchOperation.Changes changes) {
+        return view.subscriptions().changes(changes, caller);
+    }
+
+    @Override
     public Outcome contains(BatchOperation.Contains contains) {
         require(contains.at().namespace());
         return new BatchOutcome.Contained(

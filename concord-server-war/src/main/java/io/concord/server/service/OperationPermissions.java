@@ -9,6 +9,7 @@ import io.concord.core.model.Precondition;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Hold;
 import io.concord.core.operation.Operation;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.operation.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,10 +64,24 @@ final class OperationPermissions implements DataOperation.Handler<List<Permissio
     /** A holder can delay the writers of its namespaces, so it must be one of them. */
     @Override
     public List<Permission> hold(Hold hold) {
+        return toDelayWriters(hold.caches().stream().map(Hold.Cache::namespace).toList());
+    }
+
+    @Override
+    public List<Permission> invalidate(DataOperation.Invalidate invalidate) {
+        return delete(invalidate.asDelete());
+    }
+
+    @Override
+    public List<Permission> subscribe(Subscribe subscribe) {
+        return toDelayWriters(subscribe.namespaces());
+    }
+
+    private static List<Permission> toDelayWriters(List<Namespace> namespaces) {
         var permissions = new ArrayList<>(List.of(Permission.anything(Verb.WRITE)));
-        for (var cache : hold.caches()) {
-            permissions.add(Permission.whole(Verb.READ, cache.namespace()));
-            permissions.add(Permission.whole(Verb.WRITE, cache.namespace()));
+        for (var namespace : namespaces) {
+            permissions.add(Permission.whole(Verb.READ, namespace));
+            permissions.add(Permission.whole(Verb.WRITE, namespace));
         }
         return permissions;
     }

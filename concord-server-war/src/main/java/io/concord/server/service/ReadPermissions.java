@@ -3,6 +3,7 @@ package io.concord.server.service;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.protocol.batch.BatchOperation;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Returns the permissions that a caller needs for a read in a batch. */
@@ -26,6 +27,13 @@ final class ReadPermissions implements BatchOperation.ReadHandler<List<Permissio
     @Override
     public List<Permission> awaitRecalls(BatchOperation.AwaitRecalls await) {
         return List.of();
+    }
+
+    @Override
+    public List<Permission> changes(BatchOperation.Changes changes) {
+        var permissions = new ArrayList<>(List.of(Permission.anything(Verb.READ)));
+        changes.namespaces().forEach(namespace -> permissions.add(Permission.whole(Verb.READ, namespace)));
+        return permissions;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.concord.core.model.TokenSelector;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Hold;
 import io.concord.core.operation.Operation;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.operation.Transaction;
 import io.concord.server.audit.AuditEvent;
 import java.util.List;
@@ -49,6 +50,16 @@ final class AuditedOperation implements DataOperation.Handler<AuditEvent>, Admin
     @Override
     public AuditEvent hold(Hold hold) {
         return named("hold");
+    }
+
+    @Override
+    public AuditEvent invalidate(DataOperation.Invalidate invalidate) {
+        return delete(invalidate.asDelete());
+    }
+
+    @Override
+    public AuditEvent subscribe(Subscribe subscribe) {
+        return named("subscribe");
     }
 
     @Override

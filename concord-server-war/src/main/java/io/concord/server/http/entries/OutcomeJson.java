@@ -157,6 +157,16 @@ public final class OutcomeJson implements DataOutcome.Handler<JsonObject>, Admin
     }
 
     @Override
+    public JsonObject stamped(DataOutcome.Stamped stamped) {
+        return head("stamped", stamped).build();
+    }
+
+    @Override
+    public JsonObject subscribed(DataOutcome.Subscribed subscribed) {
+        return head("subscribed", subscribed).build();
+    }
+
+    @Override
     public JsonObject leaseRevoked(DataOutcome.LeaseRevoked revoked) {
         return head("lease-revoked", revoked).add("deleted", revoked.count()).build();
     }

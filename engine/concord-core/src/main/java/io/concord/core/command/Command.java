@@ -118,6 +118,25 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * Ends subscribers that are late or silent, in two steps. Unknown ids are ignored.
+     *
+     * @param suspended get no lease any more, but writers still wait for them
+     * @param removed were suspended by an earlier command, which the leader has applied at least one lease ago
+     */
+    record Dismiss(long timeMillis, List<Long> suspended, List<Long> removed) implements Command {
+        public Dismiss {
+            Limits.requireTime(timeMillis);
+            suspended = List.copyOf(suspended);
+            removed = List.copyOf(removed);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.dismiss(this);
+        }
+    }
+
     /** One method for each type of command. */
     interface Handler<R> {
         R write(Write write);
@@ -127,5 +146,7 @@ public sealed interface Command {
         R tick(Tick tick);
 
         R evict(Evict evict);
+
+        R dismiss(Dismiss dismiss);
     }
 }

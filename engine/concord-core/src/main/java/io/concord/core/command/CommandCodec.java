@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  *
  * <pre>
  * u8      format version: 6
- * u8      tag: 1 write, 2 tick, 3 batch, 4 tick with a share for the history, 5 evict
+ * u8      tag: 1 write, 2 tick, 3 batch, 4 tick with a share for the history, 5 evict, 6 dismiss
  *
  * write:
  *   author       see {@link EntryFormat}
@@ -44,6 +44,9 @@ import java.util.OptionalLong;
  *
  * evict:
  *   i64 time, string namespace, i64 revision, u16 count, string keys
+ *
+ * dismiss:
+ *   i64 time, u16 count, i64 suspended subscribers, u16 count, i64 removed subscribers
  * </pre>
  *
  * <p>Each command has exactly one encoding, and no bytes may follow it. Golden files in the tests protect the layout.
@@ -57,6 +60,7 @@ public final class CommandCodec {
     private static final int BATCH = 3;
     private static final int TICK_WITH_SHARE = 4;
     private static final int EVICT = 5;
+    private static final int DISMISS = 6;
     private static final int TOKEN = 1;
     private static final int LEASE_PERMISSIONS = 2;
     private static final int REASON = 4;
@@ -111,6 +115,7 @@ public final class CommandCodec {
             case TICK_WITH_SHARE -> new Command.Tick(in.i64(), OptionalLong.of(in.i64()));
             case EVICT ->
                 new Command.Evict(in.i64(), EntryFormat.readNamespace(in), in.i64(), EntryFormat.readKeyList(in));
+            case DISMISS -> new Command.Dismiss(in.i64(), in.list(ByteReader::i64), in.list(ByteReader::i64));
             case BATCH -> new Command.Batch(in.list(from -> readWrite(from, version)));
             default -> throw FormatException.unknownTag(FORMAT, tag);
         };
@@ -185,6 +190,12 @@ public final class CommandCodec {
             var out = new ByteWriter().u8(version).u8(EVICT).i64(evict.timeMillis());
             EntryFormat.writeNamespace(out, evict.namespace()).i64(evict.revision());
             return EntryFormat.writeKeyList(out, evict.keys());
+        }
+
+        @Override
+        public ByteWriter dismiss(Command.Dismiss dismiss) {
+            var out = new ByteWriter().u8(version).u8(DISMISS).i64(dismiss.timeMillis());
+            return out.list(dismiss.suspended(), ByteWriter::i64).list(dismiss.removed(), ByteWriter::i64);
         }
 
         private ByteWriter body(ByteWriter out, Command.Write write) {

@@ -5,6 +5,7 @@ import io.concord.core.format.FormatLevel;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Hold;
 import io.concord.core.operation.Operation;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.operation.Transaction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -24,7 +25,8 @@ public final class CommandLevel {
         if (operation instanceof Administration.RestorePart part) {
             return part.records().stream().mapToInt(BackupRecord::level).reduce(FormatLevel.FIRST, Math::max);
         }
-        if (operation instanceof DataOperation.Change change && change.cachedOnly()) {
+        if (operation instanceof DataOperation.Change change
+                && (change.cachedOnly() || change instanceof Subscribe || change instanceof DataOperation.Invalidate)) {
             return FormatLevel.FOURTH;
         }
         if (operation instanceof DataOperation.OpenCache
@@ -50,6 +52,9 @@ public final class CommandLevel {
      * @param levels the level of each operation: {@link #of(Operation)}, except in tests that simulate a later release
      */
     public static int of(Command command, ToIntFunction<Operation> levels) {
+        if (command instanceof Command.Dismiss) {
+            return FormatLevel.FOURTH;
+        }
         if (command instanceof Command.Evict) {
             return FormatLevel.CACHES;
         }

@@ -18,7 +18,7 @@ import java.util.List;
  *
  * <pre>
  * 13 ticked:               bool more
- * 14 batched:              u16 count, then for each write its outcome and bool replayed
+ * 14 batched:              u16 count, then for each write its reply without the version, see {@link ReplyCodec}
  * 15 tokens revoked:       i64 revocation id
  * 16 revocation lifted:    bool existed
  * 17 rule put:             i64 rules revision, bool created
@@ -69,9 +69,7 @@ public final class OutcomeFormat {
             return out.i32(edited.deleted()).i32(edited.unchanged());
         }
         if (outcome instanceof Batched batched) {
-            out.u8(BATCHED).i64(batched.revision()).u16(batched.replies().size());
-            batched.replies().forEach(reply -> write(out, reply.outcome()).bool(reply.replayed()));
-            return out;
+            return out.u8(BATCHED).i64(batched.revision()).list(batched.replies(), ReplyCodec::write);
         }
         return ((AdministrationOutcome) outcome).accept(new Writer(out));
     }
@@ -87,7 +85,7 @@ public final class OutcomeFormat {
     }
 
     private static List<Reply> readReplies(ByteReader in) {
-        return in.list(from -> new Reply(readOne(from.u8(), from), from.bool()));
+        return in.list(from -> ReplyCodec.readAfter(readOne(from.u8(), from), from));
     }
 
     private static Outcome readOne(int tag, ByteReader in) {

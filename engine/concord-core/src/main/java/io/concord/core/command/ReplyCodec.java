@@ -6,7 +6,11 @@ import io.concord.core.format.Format;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.model.InvalidValueException;
+import io.concord.core.operation.Invalidation;
+import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
+import io.concord.core.wire.EntryFormat;
+import java.util.Optional;
 
 /**
  * The binary format of a reply, which the member that applied a command sends to the member that submitted it. Version 2:
@@ -14,11 +18,14 @@ import io.concord.core.operation.Reply;
  * <pre>
  * u8       format version: 2
  * outcome  tag, revision and the fields of its type, see {@link OutcomeFormat}
- * u8       replayed: 0 or 1
+ * u8       flags, the sum of: 1 replayed, 2 invalidation (only from format level 4 on)
+ *          if flagged: i64 stamp, optional string namespace
  * </pre>
  */
 public final class ReplyCodec {
     private static final String FORMAT = Format.REPLY.text();
+    private static final int REPLAYED = 1;
+    private static final int INVALIDATION = 2;
 
     private ReplyCodec() {}
 
@@ -29,8 +36,32 @@ public final class ReplyCodec {
 
     /** Encodes a reply in a version that the receiver can read, see {@link FormatVersions}. */
     public static byte[] encode(Reply reply, int version) {
-        var out = new ByteWriter().u8(version);
-        return OutcomeFormat.write(out, reply.outcome()).bool(reply.replayed()).toByteArray();
+        return write(new ByteWriter().u8(version), reply).toByteArray();
+    }
+
+    /** Writes a reply without the format version. */
+    public static ByteWriter write(ByteWriter out, Reply reply) {
+        OutcomeFormat.write(out, reply.outcome())
+                .u8((reply.replayed() ? REPLAYED : 0) | (reply.invalidation().isPresent() ? INVALIDATION : 0));
+        reply.invalidation()
+                .ifPresent(invalidation -> EntryFormat.writeOptional(
+                        out.i64(invalidation.stamp()), invalidation.namespace(), EntryFormat::writeNamespace));
+        return out;
+    }
+
+    /** Reads the part of a reply that follows its outcome. */
+    public static Reply readAfter(Outcome outcome, ByteReader in) {
+        int flags = in.u8();
+        if (flags > (REPLAYED | INVALIDATION)) {
+            throw FormatException.unknownTag(FORMAT, flags);
+        }
+        return new Reply(
+                outcome,
+                (flags & REPLAYED) != 0,
+                (flags & INVALIDATION) == 0
+                        ? Optional.empty()
+                        : Optional.of(
+                                new Invalidation(in.i64(), EntryFormat.readOptional(in, EntryFormat::readNamespace))));
     }
 
     /**
@@ -47,7 +78,7 @@ public final class ReplyCodec {
         var in = new ByteReader(FORMAT, bytes);
         in.version(known, Format.REPLY);
         try {
-            var reply = new Reply(OutcomeFormat.read(in), in.bool());
+            var reply = readAfter(OutcomeFormat.read(in), in);
             in.expectEnd();
             return reply;
         } catch (InvalidValueException e) {

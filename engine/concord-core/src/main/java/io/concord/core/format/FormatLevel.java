@@ -17,7 +17,7 @@ public final class FormatLevel {
     /** The level from which caches evict, lend entries, and refuse values that were loaded before a change. The history has names of authors. */
     public static final int CACHES = 3;
 
-    /** The level from which a cache's removals and limits spare the other entries of its namespace. */
+    /** The level from which a cache's removals and limits spare the other entries of its namespace. Local caches can subscribe. */
     public static final int FOURTH = 4;
 
     /** The highest level that fits into its field in the formats. */

@@ -47,7 +47,7 @@ public final class FormatVersions {
             Map.of(
                     Format.COMMAND, 6,
                     Format.REPLY, 2,
-                    Format.SNAPSHOT, 6,
+                    Format.SNAPSHOT, 7,
                     Format.SNAPSHOT_FILE, 2,
                     Format.LOG_SEGMENT, 2,
                     Format.RAFT_MESSAGE, 2,

@@ -2,6 +2,7 @@ package io.concord.core.model;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Tells the entries of a cache from the <i>plain</i> entries of its namespace, such as configuration and locks. A cache's key
@@ -19,6 +20,14 @@ public final class CacheKeys {
     public static boolean contains(Key key) {
         var text = key.text();
         return text.length() > 1 && text.charAt(1) == ':' && isType(text.charAt(0));
+    }
+
+    /** Returns whether a range can contain a key of a cache. */
+    public static boolean overlaps(KeyRange keys) {
+        var from = keys.from();
+        return RANGES.stream()
+                .anyMatch(type -> Stream.of(type.prefix(), keys.prefix(), from == null ? "" : from.text())
+                        .anyMatch(first -> first.startsWith(type.prefix()) && keys.contains(new Key(first))));
     }
 
     /** Returns the keys that follow all keys with the type of this cache key. */

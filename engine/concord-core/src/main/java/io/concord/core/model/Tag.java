@@ -11,6 +11,11 @@ public record Tag(String text) implements Comparable<Tag> {
         RULE.check(text);
     }
 
+    /** Returns a well-spread hash. Members and clients exchange it, so it must never change. */
+    public int fingerprint() {
+        return ~new Key(text).fingerprint();
+    }
+
     @Override
     public int compareTo(Tag other) {
         return CodePointOrder.compare(text, other.text);

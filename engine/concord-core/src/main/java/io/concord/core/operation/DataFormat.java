@@ -48,6 +48,8 @@ import java.util.function.ToIntFunction;
  * 36   36   clear cache:        string namespace, bool quiet
  * 37   37   evict tag:          as delete tagged
  * 38   38   destroy cache:      string namespace
+ * 39   39   subscribe:          i64 subscriber, string client, u16 count, string namespaces
+ * 43   40   invalidate:         name, optional tags, i64 since
  *      19   get and touch:      name, expiry
  * </pre>
  */
@@ -79,6 +81,8 @@ public final class DataFormat {
         CLEAR_CACHE(36, 36),
         EVICT_TAG(37, 37),
         DESTROY_CACHE(38, 38),
+        SUBSCRIBE(39, 39),
+        INVALIDATE(43, 40),
         GET_AND_TOUCH(NONE, 19);
 
         private static final List<Type> ALL = List.of(values());
@@ -167,6 +171,10 @@ public final class DataFormat {
                 yield new DataOperation.Fill(readPut(in, in.bool()), stamp);
             }
             case HOLD -> LoanFormat.readHold(in);
+            case SUBSCRIBE -> new Subscribe(in.i64(), in.string(), in.list(EntryFormat::readNamespace));
+            case INVALIDATE ->
+                new DataOperation.Invalidate(
+                        EntryFormat.readName(in), in.bool() ? TagsFormat.read(in) : Tags.NONE, in.i64());
             case DESTROY_NAMESPACE, DESTROY_CACHE ->
                 new DataOperation.DestroyNamespace(new Namespace(in.string()), type == Type.DESTROY_CACHE);
             case GRANT_LEASE -> new DataOperation.GrantLease(in.i64());
@@ -236,6 +244,21 @@ public final class DataFormat {
         @Override
         public ByteWriter hold(Hold hold) {
             return LoanFormat.write(head.apply(Type.HOLD), hold);
+        }
+
+        @Override
+        public ByteWriter invalidate(DataOperation.Invalidate invalidate) {
+            var out = EntryFormat.writeName(head.apply(Type.INVALIDATE), invalidate.at());
+            return (invalidate.tags().isEmpty() ? out.bool(false) : TagsFormat.write(out.bool(true), invalidate.tags()))
+                    .i64(invalidate.since());
+        }
+
+        @Override
+        public ByteWriter subscribe(Subscribe subscribe) {
+            return head.apply(Type.SUBSCRIBE)
+                    .i64(subscribe.subscriber())
+                    .string(subscribe.client())
+                    .list(subscribe.namespaces(), EntryFormat::writeNamespace);
         }
 
         @Override

@@ -49,7 +49,9 @@ public sealed interface DataOperation extends Operation
                     GrantLease,
                     KeepLease,
                     RevokeLease,
-                    Hold {
+                    Hold,
+                    Subscribe,
+                    Invalidate {
         /** Returns whether this is a removal that spares all keys but {@link io.concord.core.model.CacheKeys}. */
         default boolean cachedOnly() {
             return false;
@@ -191,6 +193,23 @@ public sealed interface DataOperation extends Operation
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.transaction(inLog());
+        }
+    }
+
+    /**
+     * Deletes an entry for the put of a local cache; answered by {@link DataOutcome.Stamped}.
+     *
+     * @param tags of the local value
+     * @param since the stamp from before its load
+     */
+    record Invalidate(EntryName at, Tags tags, long since) implements Change, OnEntry {
+        public Delete asDelete() {
+            return new Delete(at, Precondition.none(), false);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.invalidate(this);
         }
     }
 
@@ -365,6 +384,10 @@ public sealed interface DataOperation extends Operation
         R fill(Fill fill);
 
         R hold(Hold hold);
+
+        R subscribe(Subscribe subscribe);
+
+        R invalidate(Invalidate invalidate);
 
         R delete(Delete delete);
 

@@ -175,11 +175,42 @@ public sealed interface DataOutcome extends Outcome {
         }
     }
 
+    /**
+     * The answer to a {@link Subscribe}. It grants no lease.
+     *
+     * @param subscriber {@link #NONE} if it has left, is suspended or unknown, or would exceed a limit
+     */
+    record Subscribed(long revision, long subscriber) implements DataOutcome {
+        public static final long NONE = 0;
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.subscribed(this);
+        }
+    }
+
+    /**
+     * The answer to {@link DataOperation.Invalidate}.
+     *
+     * @param stamp of exactly that deletion; 0 if the namespace is not open as a cache
+     * @param unchanged whether no other write has invalidated the key or the tags since the given stamp
+     */
+    record Stamped(long revision, boolean existed, long stamp, boolean unchanged) implements DataOutcome {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.stamped(this);
+        }
+    }
+
     /** One method for each type of outcome. */
     interface Handler<R> {
         R written(Written written);
 
         R held(Held held);
+
+        R stamped(Stamped stamped);
+
+        R subscribed(Subscribed subscribed);
 
         R deleted(Deleted deleted);
 

@@ -25,6 +25,8 @@ import java.util.List;
  * 11   24   lease alive:          i64 id, i64 ttl ms
  * 12   26   lease revoked:        i64 count
  * 60   32   held:                 see {@link LoanFormat}
+ * 61   39   subscribed:           i64 subscriber
+ * 62   40   stamped:              bool existed, i64 stamp, bool unchanged
  * </pre>
  */
 public final class DataOutcomeFormat {
@@ -45,7 +47,9 @@ public final class DataOutcomeFormat {
         NAMESPACE_DESTROYED(10, 23),
         LEASE_ALIVE(11, 24),
         LEASE_REVOKED(12, 26),
-        HELD(60, 32);
+        HELD(60, 32),
+        SUBSCRIBED(61, 39),
+        STAMPED(62, 40);
 
         private static final List<Type> ALL = List.of(values());
 
@@ -118,6 +122,8 @@ public final class DataOutcomeFormat {
             case HELD ->
                 new DataOutcome.Held(
                         in.i64(), in.i64(), in.i64(), in.list(ByteReader::i64), LoanFormat.readRecalls(in));
+            case SUBSCRIBED -> new DataOutcome.Subscribed(in.i64(), in.i64());
+            case STAMPED -> new DataOutcome.Stamped(in.i64(), in.bool(), in.i64(), in.bool());
             case LEASE_ALIVE -> new DataOutcome.LeaseAlive(in.i64(), in.i64(), in.i64());
             case LEASE_REVOKED -> new DataOutcome.LeaseRevoked(in.i64(), in.i64());
         };
@@ -153,6 +159,19 @@ public final class DataOutcomeFormat {
         public ByteWriter held(DataOutcome.Held held) {
             head(Type.HELD, held).i64(held.holder()).i64(held.termMillis()).list(held.lentMillis(), ByteWriter::i64);
             return LoanFormat.write(out, held.recalls());
+        }
+
+        @Override
+        public ByteWriter subscribed(DataOutcome.Subscribed subscribed) {
+            return head(Type.SUBSCRIBED, subscribed).i64(subscribed.subscriber());
+        }
+
+        @Override
+        public ByteWriter stamped(DataOutcome.Stamped stamped) {
+            return head(Type.STAMPED, stamped)
+                    .bool(stamped.existed())
+                    .i64(stamped.stamp())
+                    .bool(stamped.unchanged());
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.concord.core.command.Batched;
 import io.concord.core.command.Command;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Ticked;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
@@ -67,9 +68,12 @@ final class CommandApplier implements Command.Handler<Transition> {
         if (!before.loans().recalls.isEmpty()) {
             decided.entries().lending().decided(writer);
         }
+        if (decided.entries().formatLevel() >= FormatLevel.FOURTH) {
+            decided.entries().invalidations().ofLocalValues(write.operation(), outcome);
+        }
         var requests = write.operation() instanceof Hold
                 ? before.state().requests()
-                : before.state().requests().remember(RememberedRequest.of(write, outcome, timeMillis));
+                : before.state().requests().remember(RememberedRequest.of(write, reply(decided, outcome), timeMillis));
         return finished(decided, requests, before.timeMillis(), outcome);
     }
 
@@ -152,6 +156,13 @@ final class CommandApplier implements Command.Handler<Transition> {
                 new DataOutcome.RangeDeleted(draft.revision(), count));
     }
 
+    @Override
+    public Transition dismiss(Command.Dismiss dismiss) {
+        var draft = ownDraft();
+        new SubscriberApplier(draft).dismiss(dismiss);
+        return finished(draft, before.state().requests(), before.timeMillis(), new Ticked(draft.revision(), false));
+    }
+
     /** Returns a draft for changes that no caller has requested. */
     private Draft ownDraft() {
         return new Draft(before, new Moment(timeMillis, Author.CONCORD, clockMillis, LeasePermissions.OWN));
@@ -193,7 +204,11 @@ final class CommandApplier implements Command.Handler<Transition> {
     private Transition finished(Draft draft, RequestMemory requests, long reachedMillis, Outcome outcome) {
         var commits = draft.entries().committed();
         var after = draft.finish(commits, requests, clockMillis, reachedMillis);
-        return new Transition(after, new Applied(new Reply(outcome, false), commits));
+        return new Transition(after, new Applied(reply(draft, outcome), commits));
+    }
+
+    private static Reply reply(Draft draft, Outcome outcome) {
+        return new Reply(outcome, false, draft.entries().invalidations().awaited());
     }
 
     /** Returns the state with no change but the clock. */

@@ -195,7 +195,7 @@ final class Draft {
                 clock,
                 timeMillis,
                 restores,
-                entries.invalidations(),
+                entries.invalidations().current(),
                 entries.loans()));
     }
 }

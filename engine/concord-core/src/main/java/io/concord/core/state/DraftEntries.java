@@ -25,7 +25,7 @@ final class DraftEntries {
     private final Moment moment;
     private final List<Change> changes = new ArrayList<>();
     private Contents contents;
-    private Invalidations invalidations;
+    private final DraftInvalidations invalidations;
     private final LoanGate gate;
     private @Nullable Lending lending;
     private @Nullable Found found;
@@ -38,7 +38,7 @@ final class DraftEntries {
         this.before = before;
         this.moment = moment;
         this.contents = before.contents();
-        this.invalidations = before.invalidations();
+        this.invalidations = new DraftInvalidations(before.invalidations());
         this.gate = new LoanGate(before.loans(), before.bounds());
     }
 
@@ -61,7 +61,7 @@ final class DraftEntries {
     /** Replaces all entries without a commit. */
     void restore(Contents restored) {
         contents = restored;
-        invalidations = invalidations.restored();
+        invalidations.restore();
         gate.replacesAll();
     }
 
@@ -70,13 +70,8 @@ final class DraftEntries {
         contents = contents.with(namespace, space(namespace).without(removed));
     }
 
-    Invalidations invalidations() {
+    DraftInvalidations invalidations() {
         return invalidations;
-    }
-
-    /** Makes no commit, because no entry changes. */
-    void replace(Invalidations others) {
-        invalidations = others;
     }
 
     /** Returns the lent entries that this draft has changed. */
@@ -105,7 +100,7 @@ final class DraftEntries {
     /** Creates or replaces an entry. The namespace must exist. */
     Entry put(EntryName at, Value value, Tags tags, Lifetime lifetime) {
         var previous = get(at);
-        invalidations = invalidations.ofKey(at.namespace(), at.key());
+        invalidations.ofKey(at.namespace(), at.key());
         gate.changes(at.namespace(), at.key());
         long revision = nextRevision();
         // An equal key is in the tree already. Keeping it saves memory and makes the change smaller.
@@ -127,7 +122,7 @@ final class DraftEntries {
 
     void delete(Namespace namespace, Entry entry) {
         gate.changes(namespace, entry.key());
-        invalidations = invalidations.ofKey(namespace, entry.key());
+        invalidations.ofKey(namespace, entry.key());
         remove(namespace, entry);
         changes.add(new Change.Single(new ChangeEvent.EntryDeleted(namespace, entry, nextRevision(), false)));
     }
@@ -149,7 +144,7 @@ final class DraftEntries {
 
     /** Returns the number of deleted entries. */
     long deleteRange(Namespace namespace, KeyRange keys, boolean quiet) {
-        invalidations = invalidations.ofAll(namespace);
+        invalidations.ofRange(namespace, keys);
         var space = space(namespace);
         var removed = space.in(keys);
         return removed.isEmpty()
@@ -159,7 +154,7 @@ final class DraftEntries {
 
     /** Returns the number of deleted entries. */
     long deleteCached(Namespace namespace, boolean quiet) {
-        invalidations = invalidations.ofAll(namespace);
+        invalidations.ofRange(namespace, KeyRange.ALL);
         return deleteAll(namespace, space(namespace).cached(), entry -> CacheKeys.contains(entry.key()), quiet);
     }
 
@@ -170,7 +165,7 @@ final class DraftEntries {
         Predicate<Entry> isSpared = entry -> sparesPlain && !CacheKeys.contains(entry.key());
         var removed = space(namespace).tagged(delete.tag()).removeIf(isSpared);
         // A load of one of these keys may give its entry other tags.
-        invalidations = invalidations.ofKeys(namespace, removed);
+        invalidations.ofKeys(namespace, removed);
         return deleteAll(
                 namespace,
                 removed,
@@ -213,7 +208,6 @@ final class DraftEntries {
     long destroy(Namespace namespace) {
         var space = space(namespace);
         contents = contents.without(namespace);
-        invalidations = invalidations.destroyed(namespace);
         if (!space.entries().isEmpty()) {
             changed(namespace, space.entries(), space.bytes(), Removal.DELETED);
         }

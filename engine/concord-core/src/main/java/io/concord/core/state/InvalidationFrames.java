@@ -7,44 +7,74 @@ import io.concord.core.wire.EntryFormat;
 import java.io.IOException;
 
 /** The frames of the {@link Invalidations} in a snapshot, see {@link SnapshotFormat}. */
-final class InvalidationFrames {
-    private InvalidationFrames() {}
-
-    static void write(Invalidations all, HistoryFrames.Sink out) throws IOException {
+record InvalidationFrames(boolean hasSubscribers) {
+    void write(Invalidations all, HistoryFrames.Sink out) throws IOException {
         out.write(write(new ByteWriter().i64(all.stamp()).u16(all.caches().size()), all.everywhere()));
         for (var cache : all.caches()) {
             out.write(write(new ByteWriter().string(cache.getKey().name()), cache.getValue()));
         }
+        if (hasSubscribers) {
+            out.write(new ByteWriter()
+                    .i64(all.subscribers().lastId())
+                    .u16(all.subscribers().byId().size()));
+            for (var byId : all.subscribers().byId()) {
+                out.write(write(byId.getValue()));
+            }
+        }
     }
 
-    private static ByteWriter write(ByteWriter out, Invalidations.Table table) {
+    private ByteWriter write(ByteWriter out, InvalidationTable table) {
         out.i64(table.all()).u16(table.slots().size());
-        table.slots().forEach(slot -> out.i32(slot.getKey()).i64(slot.getValue()));
+        for (var slot : table.slots()) {
+            (hasSubscribers ? out.i64(slot.getKey()) : out.i32(slot.getKey().intValue())).i64(slot.getValue());
+        }
         return out;
     }
 
-    static Invalidations read(SnapshotInput in) throws IOException {
+    private static ByteWriter write(Subscriber subscriber) {
+        var out = EntryFormat.writeAuthor(new ByteWriter().i64(subscriber.id()), subscriber.author());
+        out.string(subscriber.client()).list(subscriber.namespaces(), EntryFormat::writeNamespace);
+        return out.i64(subscriber.joinedStamp()).bool(subscriber.suspended());
+    }
+
+    Invalidations read(SnapshotInput in) throws IOException {
         var head = in.frame();
         long stamp = head.i64();
         int count = head.u16();
         var everywhere = readTable(head);
         SnapshotInput.require(stamp > 0, "the invalid stamp " + stamp);
-        var caches = PersistentMap.<Namespace, Invalidations.Table>empty();
+        var caches = PersistentMap.<Namespace, InvalidationTable>empty();
         for (int i = 0; i < count; i++) {
             var frame = in.frame();
             caches = caches.put(EntryFormat.readNamespace(frame), readTable(frame));
         }
-        return new Invalidations(stamp, caches, everywhere);
+        return new Invalidations(stamp, caches, everywhere, hasSubscribers ? readSubscribers(in) : Subscribers.NONE);
     }
 
     /** Reads the rest of a frame. */
-    private static Invalidations.Table readTable(ByteReader frame) {
-        long all = frame.i64();
-        var slots = PersistentMap.<Integer, Long>empty();
+    private InvalidationTable readTable(ByteReader frame) {
+        var table = InvalidationTable.at(frame.i64());
         for (int left = frame.u16(); left > 0; left--) {
-            slots = slots.put(frame.i32(), frame.i64());
+            table = table.with(hasSubscribers ? frame.i64() : frame.i32(), frame.i64());
         }
         frame.expectEnd();
-        return new Invalidations.Table(all, slots);
+        SnapshotInput.require(table.slots().size() == table.byStamp().size(), "two invalidations with one stamp");
+        return table;
+    }
+
+    private static Subscribers readSubscribers(SnapshotInput frames) throws IOException {
+        var head = frames.frame();
+        var all = Subscribers.after(head.i64());
+        for (int left = head.u16(); left > 0; left--) {
+            all = all.with(frames.read(in -> new Subscriber(
+                    in.i64(),
+                    EntryFormat.readAuthor(in),
+                    in.string(),
+                    in.list(EntryFormat::readNamespace),
+                    in.i64(),
+                    in.bool())));
+        }
+        head.expectEnd();
+        return all;
     }
 }

@@ -1,14 +1,9 @@
 package io.concord.core.state;
 
-import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
-import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -19,44 +14,21 @@ import java.util.Optional;
  * @param stamp of the last invalidation in any cache; never 0
  * @param caches the namespaces that were opened as caches
  * @param everywhere the tags that were invalidated in all namespaces
+ * @param subscribers each of their namespaces is among the caches, even if it does not exist
  */
-record Invalidations(long stamp, PersistentMap<Namespace, Table> caches, Table everywhere) {
-    static final Invalidations NONE = new Invalidations(1, PersistentMap.empty(), Table.at(0));
+record Invalidations(
+        long stamp,
+        PersistentMap<Namespace, InvalidationTable> caches,
+        InvalidationTable everywhere,
+        Subscribers subscribers) {
+    static final Invalidations NONE =
+            new Invalidations(1, PersistentMap.empty(), InvalidationTable.at(0), Subscribers.NONE);
 
     /** A table keeps this many fingerprints. Beyond that it forgets the older half, and refuses loads that began before. */
     static final int KEPT_MAX = 4_096;
 
-    /** With many caches, each table keeps only its part of this number. That is about 15 MB. */
+    /** With many caches, each table keeps only its part of this number. That is about 20 MB. */
     private static final int KEPT_IN_ALL = 1 << 18;
-
-    /**
-     * @param all the stamp at which all keys count as invalidated
-     * @param slots the later stamps, by fingerprint
-     */
-    record Table(long all, PersistentMap<Integer, Long> slots) {
-        static Table at(long stamp) {
-            return new Table(stamp, PersistentMap.empty());
-        }
-
-        long stampOf(int fingerprint) {
-            return Objects.requireNonNullElse(slots.get(fingerprint), all);
-        }
-
-        Table with(int fingerprint, long stamp, int keptMax) {
-            var more = slots.put(fingerprint, stamp);
-            if (more.size() <= keptMax) {
-                return new Table(all, more);
-            }
-            var byAge = new ArrayList<Map.Entry<Integer, Long>>();
-            more.forEach(byAge::add);
-            byAge.sort(Map.Entry.comparingByValue());
-            var older = byAge.subList(0, more.size() - keptMax / 2);
-            return new Table(
-                    older.get(older.size() - 1).getValue(),
-                    more.removeAll(
-                            older.stream().map(Map.Entry::getKey).sorted().toList()));
-        }
-    }
 
     boolean covers(Namespace namespace) {
         return caches.get(namespace) != null;
@@ -70,66 +42,60 @@ record Invalidations(long stamp, PersistentMap<Namespace, Table> caches, Table e
         }
         long last = table.stampOf(at.key().fingerprint());
         for (var tag : tags) {
-            last = Math.max(last, Math.max(table.stampOf(fingerprint(tag)), everywhere.stampOf(fingerprint(tag))));
+            last = Math.max(last, Math.max(table.stampOf(tag.fingerprint()), everywhere.stampOf(tag.fingerprint())));
         }
         return last <= since;
     }
 
+    /** Like {@link #isValidSince}, for a value in a local cache. */
+    boolean isLocallyValidSince(long since, EntryName at, Tags tags) {
+        var table = caches.get(at.namespace());
+        return table != null
+                && table.stampOf(InvalidationTable.localSlot(at.key())) <= since
+                && isValidSince(since, at, tags);
+    }
+
     /** Begins to cover a namespace. Earlier changes are unknown, so they count as an invalidation of all keys. */
     Invalidations opened(Namespace namespace) {
-        return covers(namespace) ? this : with(namespace, Table.at(stamp + 1));
+        return covers(namespace) ? this : with(namespace, InvalidationTable.at(stamp + 1));
     }
 
     Invalidations destroyed(Namespace namespace) {
-        return new Invalidations(stamp, caches.remove(namespace), everywhere);
-    }
-
-    /** Covers no namespace any more, so clients open their caches again. */
-    Invalidations restored() {
-        return new Invalidations(stamp, PersistentMap.empty(), everywhere);
-    }
-
-    Invalidations ofKey(Namespace namespace, Key key) {
-        return covers(namespace) ? of(namespace, key.fingerprint()) : this;
-    }
-
-    Invalidations ofKeys(Namespace namespace, PersistentMap<Key, Entry> entries) {
-        if (entries.size() > KEPT_MAX) {
-            return ofAll(namespace);
-        }
-        var all = this;
-        for (var entry : entries) {
-            all = all.ofKey(namespace, entry.getKey());
-        }
-        return all;
+        return subscribers.has(namespace)
+                ? ofAll(namespace)
+                : new Invalidations(stamp, caches.remove(namespace), everywhere, subscribers);
     }
 
     Invalidations ofAll(Namespace namespace) {
-        return covers(namespace) ? with(namespace, Table.at(stamp + 1)) : this;
+        return covers(namespace) ? with(namespace, InvalidationTable.at(stamp + 1)) : this;
     }
 
     /** @param namespace empty for all of them */
     Invalidations ofTag(Optional<Namespace> namespace, Tag tag) {
         if (namespace.isPresent()) {
-            return of(namespace.get(), fingerprint(tag));
+            return of(namespace.get(), tag.fingerprint());
         }
         return caches.isEmpty()
                 ? this
-                : new Invalidations(stamp + 1, caches, everywhere.with(fingerprint(tag), stamp + 1, KEPT_MAX));
+                : new Invalidations(
+                        stamp + 1,
+                        caches,
+                        everywhere.with((long) tag.fingerprint(), stamp + 1).within(KEPT_MAX),
+                        subscribers);
     }
 
-    private Invalidations of(Namespace namespace, int fingerprint) {
+    Invalidations of(Namespace namespace, long slot) {
         var table = caches.get(namespace);
         return table == null
                 ? this
-                : with(namespace, table.with(fingerprint, stamp + 1, Math.min(KEPT_MAX, KEPT_IN_ALL / caches.size())));
+                : with(namespace, table.with(slot, stamp + 1).within(Math.min(KEPT_MAX, KEPT_IN_ALL / caches.size())));
     }
 
-    private Invalidations with(Namespace namespace, Table table) {
-        return new Invalidations(stamp + 1, caches.put(namespace, table), everywhere);
+    Invalidations with(Subscribers others) {
+        return new Invalidations(stamp, caches, everywhere, others);
     }
 
-    private static int fingerprint(Tag tag) {
-        return ~new Key(tag.text()).fingerprint();
+    private Invalidations with(Namespace namespace, InvalidationTable table) {
+        return new Invalidations(stamp + 1, caches.put(namespace, table), everywhere, subscribers);
     }
 }

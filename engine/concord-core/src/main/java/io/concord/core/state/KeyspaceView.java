@@ -18,6 +18,7 @@ import io.concord.core.model.RequestId;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Token;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Reply;
 import io.concord.core.operation.Transaction;
 import io.concord.core.token.IssuedToken;
 import io.concord.core.token.SigningKey;
@@ -189,8 +190,13 @@ public final class KeyspaceView {
 
     /** Returns the outcome of a request; empty if the request is unknown or no longer remembered. */
     public Optional<Outcome> outcomeOf(Author author, RequestId requestId) {
+        return replyTo(author, requestId).map(Reply::outcome);
+    }
+
+    /** Like {@link #outcomeOf}, but returns the whole reply that a retry gets. */
+    public Optional<Reply> replyTo(Author author, RequestId requestId) {
         return Optional.ofNullable(state.requests().find(new RequestKey(author, requestId)))
-                .map(RememberedRequest::outcome);
+                .map(RememberedRequest::replay);
     }
 
     /** Returns the newest commits. */
@@ -297,6 +303,10 @@ public final class KeyspaceView {
     /** Returns whether nothing has invalidated a key of a cache since a {@link #stamp}. */
     public boolean isValidSince(long stamp, EntryName at) {
         return state.invalidations().isValidSince(stamp, at, Tags.NONE);
+    }
+
+    public Subscriptions subscriptions() {
+        return new Subscriptions(state);
     }
 
     public Loans loans() {

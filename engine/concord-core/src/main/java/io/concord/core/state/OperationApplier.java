@@ -15,6 +15,7 @@ import io.concord.core.operation.Hold;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.operation.Transaction;
 import java.util.ArrayList;
 import java.util.function.UnaryOperator;
@@ -75,7 +76,7 @@ final class OperationApplier extends StepApplier {
 
     @Override
     public Outcome openCache(DataOperation.OpenCache open) {
-        draft.entries().replace(draft.entries().invalidations().opened(open.namespace()));
+        draft.entries().invalidations().open(open.namespace());
         return configure(open.namespace(), found -> {
             var before = found.eviction();
             return found.with(new EvictionSettings(
@@ -117,6 +118,29 @@ final class OperationApplier extends StepApplier {
     }
 
     @Override
+    public Outcome invalidate(DataOperation.Invalidate invalidate) {
+        var at = invalidate.at();
+        var before = draft.entries().invalidations().current();
+        var outcome = delete(invalidate.asDelete());
+        if (!(outcome instanceof DataOutcome.Deleted deleted)) {
+            return outcome;
+        }
+        long stamp = before.covers(at.namespace())
+                ? draft.entries().invalidations().current().stamp()
+                : 0;
+        return new DataOutcome.Stamped(
+                deleted.revision(),
+                deleted.existed(),
+                stamp,
+                before.isLocallyValidSince(invalidate.since(), at, invalidate.tags()));
+    }
+
+    @Override
+    public Outcome subscribe(Subscribe subscribe) {
+        return new DataOutcome.Subscribed(draft.revision(), new SubscriberApplier(draft).subscribe(subscribe));
+    }
+
+    @Override
     public Outcome destroyNamespace(DataOperation.DestroyNamespace destroy) {
         boolean existed = draft.contents().space(destroy.namespace()) != null;
         if (existed
@@ -124,6 +148,7 @@ final class OperationApplier extends StepApplier {
                 && draft.entries().space(destroy.namespace()).sizes().plain().entries() > 0) {
             return deleteRange(DataOperation.DeleteRange.ofCache(destroy.namespace(), KeyRange.ALL, false));
         }
+        draft.entries().invalidations().destroy(destroy.namespace());
         long count = existed ? draft.entries().destroy(destroy.namespace()) : 0;
         return new DataOutcome.NamespaceDestroyed(draft.revision(), existed, count);
     }

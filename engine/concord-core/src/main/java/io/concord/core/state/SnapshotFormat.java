@@ -5,29 +5,31 @@ import io.concord.core.access.StoredRule;
 import io.concord.core.backup.BackupTally;
 import io.concord.core.command.Fingerprint;
 import io.concord.core.command.OutcomeFormat;
+import io.concord.core.command.ReplyCodec;
 import io.concord.core.command.TokenRecordFormat;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
 import io.concord.core.model.Limits;
 import io.concord.core.model.RequestId;
+import io.concord.core.operation.Reply;
 import io.concord.core.wire.EntryFormat;
 import io.concord.core.wire.TokenFormat;
 import java.nio.charset.StandardCharsets;
 
 /**
  * The binary format of a snapshot. Numbers are big-endian; a string is a u16 length and UTF-8; bytes are an i32 length and the
- * bytes; a frame is an i32 length and its content. Version 6:
+ * bytes; a frame is an i32 length and its content. Version 7:
  *
  * <pre>
  * 8 bytes  magic: CNCDSNAP
- * u8       format version: 6
+ * u8       format version: 7
  * frame    header: i64 revision, i64 clock ms, i64 time ms, i64 forgotten up to ms (-1 none), i64 last lease id,
  *            i64 oldest revision of the recent commits, i32 requests, i32 leases, i32 namespaces, i32 commits,
  *            i64 last revocation id, i32 revocations, i64 revision of the rules, i32 rules, i32 tokens,
  *            i32 signing keys
  * frame    for each remembered request, in the order in which they were decided:
- *            author, string request id, i64 first ms, i64 decided ms, two i64 fingerprint, outcome
+ *            author, string request id, i64 first ms, i64 decided ms, two i64 fingerprint, reply (see {@link ReplyCodec})
  * frame    for each lease, by ascending id: i64 id, i64 ttl ms, i64 deadline ms, author
  * frame    for each revocation, by ascending id: i64 id, selector (see {@link TokenFormat}), i64 deadline ms (2^63-1 none)
  * frame    for each rule, by ascending name: i64 revision, rule (see {@link RuleFormat})
@@ -51,13 +53,16 @@ import java.nio.charset.StandardCharsets;
  * frame    if a restore is in progress: its history, as above
  * frame    invalidations: i64 stamp, u16 caches, table of the tags of all caches; followed by
  *   frame    for each cache, by ascending name: string name, table.
- *            A table is: i64 stamp of all keys, u16 count of (i32 fingerprint, i64 stamp)
+ *            A table is: i64 stamp of all keys, u16 count of (i64 slot, i64 stamp)
+ * frame    subscribers: i64 last id, u16 count; followed by
+ *   frame    for each: i64 id, author, string client, u16 count, string namespaces, i64 joined stamp, bool suspended
  * frames   loans, see {@link LoanFrames}
  * i32      CRC32C (RFC 3720) of all bytes before it
  * </pre>
  *
  * <p>{@link EntryFormat} describes entries, authors and settings, and {@link OutcomeFormat} describes outcomes. Each state has
- * exactly one snapshot, so the SHA-256 of the snapshot is the digest of the state. Version 5 has nothing about
+ * exactly one snapshot, so the SHA-256 of the snapshot is the digest of the state. Version 6 has no subscribers, i32 slots,
+ * and only the outcome of a reply. Version 5 has nothing about
  * caches, and version 4 no frames of the history either. Earlier versions were never released and cannot be read.
  */
 final class SnapshotFormat {
@@ -65,6 +70,7 @@ final class SnapshotFormat {
     static final String NAME = Format.SNAPSHOT.text();
 
     static final int FIRST_VERSION_WITH_CACHES = 6;
+    static final int FIRST_VERSION_WITH_SUBSCRIBERS = 7;
 
     private static final int HEAD_BYTES_MAX = 64 * 1024;
 
@@ -139,20 +145,22 @@ final class SnapshotFormat {
         }
     }
 
-    static ByteWriter write(RememberedRequest request) {
+    static ByteWriter write(RememberedRequest request, boolean hasSubscribers) {
         var out = EntryFormat.writeAuthor(new ByteWriter(), request.key().author());
         out.string(request.key().requestId().text());
         out.i64(request.firstMillis()).i64(request.decidedMillis());
         out.i64(request.fingerprint().high()).i64(request.fingerprint().low());
-        return OutcomeFormat.write(out, request.outcome());
+        return hasSubscribers ? ReplyCodec.write(out, request.replay()) : OutcomeFormat.write(out, request.outcome());
     }
 
-    static RememberedRequest readRequest(ByteReader in) {
+    static RememberedRequest readRequest(ByteReader in, boolean hasSubscribers) {
         var key = new RequestKey(EntryFormat.readAuthor(in), new RequestId(in.string()));
         long firstMillis = Limits.requireTime(in.i64());
         long decidedMillis = Limits.requireTime(in.i64());
         var fingerprint = new Fingerprint(in.i64(), in.i64());
-        return new RememberedRequest(key, firstMillis, decidedMillis, fingerprint, OutcomeFormat.read(in));
+        var outcome = OutcomeFormat.read(in);
+        var reply = hasSubscribers ? ReplyCodec.readAfter(outcome, in) : Reply.first(outcome);
+        return new RememberedRequest(key, firstMillis, decidedMillis, fingerprint, outcome, reply.invalidation());
     }
 
     static ByteWriter write(Revocation revocation) {

@@ -38,6 +38,10 @@ final class SnapshotInput {
         return version >= SnapshotFormat.FIRST_VERSION_WITH_CACHES;
     }
 
+    boolean hasSubscribers() {
+        return version >= SnapshotFormat.FIRST_VERSION_WITH_SUBSCRIBERS;
+    }
+
     /** Reads a frame that has exactly this content. */
     <T> T read(Function<ByteReader, T> content) throws IOException {
         var frame = frame();

@@ -58,7 +58,7 @@ final class SnapshotReader {
                         restore.with(HistoryFrames.read(in, restore.head().revision())));
             }
         }
-        var invalidations = in.hasCaches() ? InvalidationFrames.read(in) : Invalidations.NONE;
+        var invalidations = in.hasCaches() ? new InvalidationFrames(in.hasSubscribers()).read(in) : Invalidations.NONE;
         var loans = in.hasCaches() ? LoanFrames.read(in) : Loans.NONE;
         in.readTrailer();
         return new State(
@@ -114,7 +114,7 @@ final class SnapshotReader {
     private RequestMemory readRequests(Header header) throws IOException {
         var requests = RequestMemory.forgottenUpTo(bounds, header.forgottenUpToMillis());
         for (int i = 0; i < header.requests(); i++) {
-            var request = in.read(SnapshotFormat::readRequest);
+            var request = in.read(frame -> SnapshotFormat.readRequest(frame, in.hasSubscribers()));
             require(requests.find(request.key()) == null, "the same request twice");
             requests = requests.remember(request);
         }

@@ -45,11 +45,12 @@ final class SnapshotWriter {
     }
 
     private void write(State state) throws IOException {
+        boolean hasSubscribers = version >= SnapshotFormat.FIRST_VERSION_WITH_SUBSCRIBERS;
         out.write(SnapshotFormat.MAGIC);
         out.write(version);
         writeFrame(SnapshotFormat.Header.of(state).write());
         for (var request : state.requests()) {
-            writeFrame(SnapshotFormat.write(request));
+            writeFrame(SnapshotFormat.write(request, hasSubscribers));
         }
         for (var lease : state.leases()) {
             writeFrame(SnapshotFormat.write(lease));
@@ -81,7 +82,7 @@ final class SnapshotWriter {
             }
         }
         if (version >= SnapshotFormat.FIRST_VERSION_WITH_CACHES) {
-            InvalidationFrames.write(state.invalidations(), this::writeFrame);
+            new InvalidationFrames(hasSubscribers).write(state.invalidations(), this::writeFrame);
             LoanFrames.write(state.loans(), this::writeFrame);
         }
         writeInt((int) out.getChecksum().getValue());

@@ -57,7 +57,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
 
     @Override
     public Outcome fill(DataOperation.Fill fill) {
-        var before = draft.entries().invalidations();
+        var before = draft.entries().invalidations().current();
         // A higher stamp comes from a store that this one has replaced. The client drops it when it opens the cache
         // again.
         if (!before.covers(fill.at().namespace()) || fill.stamp() > before.stamp()) {
@@ -69,7 +69,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
         }
         var outcome = put(fill.put());
         // A load says nothing about a change at the source, so other loads stay valid.
-        draft.entries().replace(before);
+        draft.entries().invalidations().discard();
         return outcome;
     }
 
@@ -84,9 +84,8 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
             draft.entries().delete(delete.at().namespace(), previous);
         } else {
             draft.entries()
-                    .replace(draft.entries()
-                            .invalidations()
-                            .ofKey(delete.at().namespace(), delete.at().key()));
+                    .invalidations()
+                    .ofKey(delete.at().namespace(), delete.at().key());
         }
         return new DataOutcome.Deleted(draft.revision(), previous != null, returned(delete.returning(), previous));
     }
@@ -164,7 +163,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
         if (missing != null) {
             return missing;
         }
-        draft.entries().replace(draft.entries().invalidations().ofTag(deleteTagged.namespace(), deleteTagged.tag()));
+        draft.entries().invalidations().ofTag(deleteTagged);
         long count = 0;
         for (var namespace : deleteTagged.namespace().map(List::of).orElseGet(this::taggedNamespaces)) {
             count += draft.entries().deleteTagged(namespace, deleteTagged);

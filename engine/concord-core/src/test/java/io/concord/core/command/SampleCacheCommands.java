@@ -14,6 +14,7 @@ import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Hold;
+import io.concord.core.operation.Subscribe;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class SampleCacheCommands {
                 .forEach(
                         (name, change) -> commands.put("command-v5-" + name, new Command.Write(origin, 5_000, change)));
         commands.put("command-v5-evict", new Command.Evict(100, PRICES, 7, List.of(new Key("tea"), new Key("rice"))));
+        commands.put("command-v6-dismiss", new Command.Dismiss(100, List.of(4L), List.of(2L, 3L)));
         var copy = new Edit.Copy(Scope.prefix(PRICES, "a/"), Scope.prefix(PRICES, "b/"), false, true);
         commands.put(
                 "command-v5-bound-copy",
@@ -58,6 +60,8 @@ public final class SampleCacheCommands {
         changes.put("clear-cache", DataOperation.DeleteRange.ofCache(PRICES, KeyRange.ALL, true));
         changes.put("evict-tag", new DataOperation.DeleteTagged(new Tag("drinks"), Optional.empty(), false, true));
         changes.put("destroy-cache", new DataOperation.DestroyNamespace(PRICES, true));
+        changes.put("subscribe", new Subscribe(3, "shop-1", List.of(PRICES)));
+        changes.put("invalidate-tagged", new DataOperation.Invalidate(put.at(), put.tags(), 12));
         changes.put("fill", new DataOperation.Fill(put, 12));
         changes.put(
                 "hold",

@@ -114,6 +114,8 @@ final class SampleReplies {
         }
         add("recalling", new Refusal.Recalling(9));
         add("held", new DataOutcome.Held(9, 3, 1_999, List.of(500L), new Recalls(6, List.of())));
+        add("subscribed", new DataOutcome.Subscribed(9, 3));
+        add("stamped", new DataOutcome.Stamped(9, false, 7, true));
         add("deadline-passed", new Refusal.DeadlinePassed(9));
         add("request-id-reused", new Refusal.RequestIdReused(9));
         add("request-forgotten", new Refusal.RequestForgotten(9));

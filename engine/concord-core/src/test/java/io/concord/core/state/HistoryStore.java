@@ -19,6 +19,7 @@ import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Reply;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -52,6 +53,10 @@ final class HistoryStore {
     }
 
     Outcome apply(Operation operation) {
+        return reply(operation).outcome();
+    }
+
+    Reply reply(Operation operation) {
         long count = view().clockMillis() / 1_000 + 1;
         var origin = new Origin(
                 Samples.ALICE,
@@ -64,8 +69,7 @@ final class HistoryStore {
                 count % 2 == 0 ? "ticket " + count : "",
                 "");
         return keyspace.apply(count, new Command.Write(origin, Command.Write.NO_DEADLINE, operation))
-                .reply()
-                .outcome();
+                .reply();
     }
 
     void put(String key, String value) {

@@ -130,7 +130,7 @@ class InvalidationsTest {
 
     private byte[] snapshot() throws IOException {
         var out = new ByteArrayOutputStream();
-        store.view().writeTo(out);
+        store.view().writeTo(out, SnapshotFormat.FIRST_VERSION_WITH_CACHES);
         return out.toByteArray();
     }
 

@@ -154,7 +154,7 @@ class LoansTest {
 
     private byte[] snapshot() throws IOException {
         var out = new ByteArrayOutputStream();
-        store.view().writeTo(out);
+        store.view().writeTo(out, SnapshotFormat.FIRST_VERSION_WITH_CACHES);
         return out.toByteArray();
     }
 

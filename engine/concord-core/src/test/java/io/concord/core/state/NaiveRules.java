@@ -25,6 +25,7 @@ import io.concord.core.operation.Hold;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.operation.Transaction;
 import io.concord.core.token.IssuedToken;
 import io.concord.core.token.SigningKey;
@@ -89,6 +90,16 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
     @Override
     public Outcome hold(Hold hold) {
         throw new IllegalArgumentException("the client's simulation has the model for loans");
+    }
+
+    @Override
+    public Outcome invalidate(DataOperation.Invalidate invalidate) {
+        throw new IllegalArgumentException("the client's simulation has the model for local puts");
+    }
+
+    @Override
+    public Outcome subscribe(Subscribe subscribe) {
+        throw new IllegalArgumentException("the client's simulation has the model for subscribers");
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.concord.core.model.Lifetime;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Reply;
 import io.concord.core.token.IssuedToken;
 import io.concord.core.token.SigningKey;
 import io.concord.core.token.TokenBearer;
@@ -127,7 +128,8 @@ class SnapshotRefusalTest {
     void a_duplicate_request_is_refused() {
         var write = Samples.put("r1", 100, "a", "1");
         var request = SnapshotFormat.write(
-                RememberedRequest.of(write, new DataOutcome.Deleted(1, false, Optional.empty()), 9));
+                RememberedRequest.of(write, Reply.first(new DataOutcome.Deleted(1, false, Optional.empty())), 9),
+                false);
 
         assertThat(refusal(finished(header(1, 2, 0, 1), request, request)))
                 .hasMessage("snapshot has the same request twice");
@@ -137,8 +139,10 @@ class SnapshotRefusalTest {
     void requests_and_commits_beyond_the_limits_are_refused() {
         var large = Samples.entry("a", "x".repeat(60_000), 1, 1, Lifetime.FOREVER);
         var outcome = new DataOutcome.Found(1, Optional.of(large));
-        var r1 = SnapshotFormat.write(RememberedRequest.of(Samples.put("r1", 100, "a", "1"), outcome, 9));
-        var r2 = SnapshotFormat.write(RememberedRequest.of(Samples.put("r2", 100, "a", "1"), outcome, 9));
+        var r1 = SnapshotFormat.write(
+                RememberedRequest.of(Samples.put("r1", 100, "a", "1"), Reply.first(outcome), 9), false);
+        var r2 = SnapshotFormat.write(
+                RememberedRequest.of(Samples.put("r2", 100, "a", "1"), Reply.first(outcome), 9), false);
         var event = EventFormat.write(new ChangeEvent.EntryWritten(Namespace.DEFAULT, large, Optional.empty()));
 
         assertThat(refusal(finished(header(1, 2, 0, 1), r1, r2, namespace("default", 0))))

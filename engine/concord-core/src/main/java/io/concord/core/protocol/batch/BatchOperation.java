@@ -9,6 +9,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.model.RequestId;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Subscribe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +113,32 @@ public sealed interface BatchOperation {
         }
     }
 
+    /**
+     * Reads the invalidations after a stamp; answered by {@link BatchOutcome.Changed}.
+     *
+     * @param subscriber 0 for a client that has not subscribed
+     * @param client as in {@link Subscribe}
+     * @param seen confirms that the client has applied all invalidations up to this stamp
+     * @param renews whether the read is linearizable, and can grant a lease. Otherwise it waits like {@link AwaitRecalls}
+     */
+    record Changes(long subscriber, String client, long seen, List<Namespace> namespaces, boolean renews)
+            implements Read {
+        public Changes {
+            namespaces = List.copyOf(namespaces);
+            Subscribe.requireLimits(client, namespaces);
+        }
+
+        @Override
+        public boolean stale() {
+            return !renews;
+        }
+
+        @Override
+        public <R> R acceptRead(ReadHandler<R> handler) {
+            return handler.changes(this);
+        }
+    }
+
     /** A number of hits, and the {@link Key#fingerprint} of keys that had one, so that eviction spares them. */
     record LocalHits(Namespace namespace, int count, List<Integer> keys) {
         public LocalHits {
@@ -176,6 +203,8 @@ public sealed interface BatchOperation {
         R get(Get get);
 
         R awaitRecalls(AwaitRecalls await);
+
+        R changes(Changes changes);
 
         R claim(Claim claim);
 

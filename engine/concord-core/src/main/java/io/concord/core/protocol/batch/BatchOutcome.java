@@ -3,6 +3,7 @@ package io.concord.core.protocol.batch;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Recalls;
 import io.concord.core.operation.Refusal;
@@ -24,6 +25,21 @@ public sealed interface BatchOutcome extends Outcome {
     /** The recalls that a holder must confirm; none if the wait has ended first. */
     record Recalled(long revision, Recalls recalls) implements BatchOutcome {}
 
+    /**
+     * The invalidations that a client has not seen.
+     *
+     * @param stamp up to which the answer is complete; a member that is behind can send a lower one than the client has seen
+     * @param active whether the subscriber has all requested namespaces and is not suspended. After a renewal, that is a lease
+     * @param caches one for each requested namespace, in order
+     * @param tags those that were invalidated in all namespaces
+     */
+    record Changed(long revision, long stamp, boolean active, List<Invalidated> caches, Invalidated tags)
+            implements BatchOutcome {
+        public Changed {
+            caches = List.copyOf(caches);
+        }
+    }
+
     /** Tells whether the entry exists. */
     record Contained(long revision, boolean present) implements BatchOutcome {}
 
@@ -42,6 +58,9 @@ public sealed interface BatchOutcome extends Outcome {
      * @param detail description for people
      */
     record Failed(ErrorCode.Effect effect, String code, String detail) implements BatchOutcome {
+        /** Begins the detail of a timeout. Clients recognise the text, so it never changes. */
+        public static final String UNCONFIRMED = "the write has happened, but a local cache has not confirmed it yet";
+
         private static final int CODE_CHARACTERS_MAX = 64;
 
         public Failed {
@@ -55,6 +74,10 @@ public sealed interface BatchOutcome extends Outcome {
 
         public static Failed of(ErrorCode code, String detail) {
             return new Failed(code.effect(), code.code(), detail);
+        }
+
+        public boolean isUnconfirmed() {
+            return effect == ErrorCode.Effect.INDETERMINATE && detail.startsWith(UNCONFIRMED);
         }
 
         /** Returns 0, because a failure refers to no revision. */

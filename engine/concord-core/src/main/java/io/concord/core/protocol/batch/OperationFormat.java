@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *  4 get if changed:  name, i64 known revision
  *  5 claim:           name, i64 loader, i32 ms
  *  6 await recalls:   i64 holder, i64 seen, u16 count of (string namespace, i32 hits, u16 count, i32 fingerprints)
+ *  7 changes:         i64 subscriber, string client, i64 seen, u16 count, string namespaces, bool renews
  * 16 and above:       writes: string request id, i64 first attempt ms (0 unknown), then the fields in {@link DataFormat}
  * </pre>
  */
@@ -32,6 +33,7 @@ final class OperationFormat {
     private static final int GET_IF_CHANGED = 4;
     private static final int CLAIM = 5;
     private static final int AWAIT_RECALLS = 6;
+    private static final int CHANGES = 7;
 
     private OperationFormat() {}
 
@@ -51,6 +53,9 @@ final class OperationFormat {
                         in.i64(),
                         in.list(from -> new BatchOperation.LocalHits(
                                 EntryFormat.readNamespace(from), from.i32(), from.list(ByteReader::i32))));
+            case CHANGES ->
+                new BatchOperation.Changes(
+                        in.i64(), in.string(), in.i64(), in.list(EntryFormat::readNamespace), in.bool());
             case SCAN -> readScan(in);
             case GET_IF_CHANGED -> new BatchOperation.GetIfChanged(EntryFormat.readName(in), in.i64());
             default -> readWrite(DataFormat.changeInBatch(tag), in);
@@ -96,6 +101,12 @@ final class OperationFormat {
                             (to, hits) -> to.string(hits.namespace().name())
                                     .i32(hits.count())
                                     .list(hits.keys(), ByteWriter::i32));
+        }
+
+        @Override
+        public ByteWriter changes(BatchOperation.Changes changes) {
+            out.u8(CHANGES).i64(changes.subscriber()).string(changes.client()).i64(changes.seen());
+            return out.list(changes.namespaces(), EntryFormat::writeNamespace).bool(changes.renews());
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.DataOutcomeFormat;
+import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.LoanFormat;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
@@ -21,6 +22,8 @@ import io.concord.core.wire.EntryFormat;
  *  5 unchanged
  *  6 loading
  *  7 recalled:             recalls, see {@link LoanFormat}
+ *  8 changed:              i64 stamp, bool active, u16 count of caches; for each of them and then for the tags:
+ *                          i64 stamp of all keys, u16 count of (i32 fingerprint, i64 stamp)
  * 64 precondition failed:  i64 entry revision, optional entry
  * 65 failed:               u8 effect (0 refused, 1 unavailable, 2 indeterminate), string code, string detail
  * 66 request forgotten
@@ -33,6 +36,7 @@ final class OutcomeFormat {
     private static final int UNCHANGED = 5;
     private static final int LOADING = 6;
     private static final int RECALLED = 7;
+    private static final int CHANGED = 8;
     private static final int PRECONDITION_FAILED = 64;
     private static final int FAILED = 65;
     private static final int REQUEST_FORGOTTEN = 66;
@@ -60,6 +64,10 @@ final class OutcomeFormat {
         }
         if (outcome instanceof BatchOutcome.Recalled recalled) {
             return LoanFormat.write(head(out, RECALLED, outcome), recalled.recalls());
+        }
+        if (outcome instanceof BatchOutcome.Changed changed) {
+            head(out, CHANGED, outcome).i64(changed.stamp()).bool(changed.active());
+            return writeInvalidated(out.list(changed.caches(), OutcomeFormat::writeInvalidated), changed.tags());
         }
         if (outcome instanceof BatchOutcome.Unchanged) {
             return head(out, UNCHANGED, outcome);
@@ -89,6 +97,9 @@ final class OutcomeFormat {
             case KEY_PAGE -> new BatchOutcome.KeyPage(in.i64(), EntryFormat.readKeyList(in), in.bool());
             case LOADING -> new BatchOutcome.Loading(in.i64());
             case RECALLED -> new BatchOutcome.Recalled(in.i64(), LoanFormat.readRecalls(in));
+            case CHANGED ->
+                new BatchOutcome.Changed(
+                        in.i64(), in.i64(), in.bool(), in.list(OutcomeFormat::readInvalidated), readInvalidated(in));
             case UNCHANGED -> new BatchOutcome.Unchanged(in.i64());
             case PRECONDITION_FAILED ->
                 new Refusal.PreconditionFailed(in.i64(), in.i64(), EntryFormat.readOptionalEntry(in));
@@ -97,6 +108,17 @@ final class OutcomeFormat {
             case REQUEST_FORGOTTEN -> new Refusal.RequestForgotten(in.i64());
             default -> DataOutcomeFormat.readInBatch(tag, in);
         };
+    }
+
+    private static ByteWriter writeInvalidated(ByteWriter out, Invalidated invalidated) {
+        return out.i64(invalidated.all())
+                .list(
+                        invalidated.slots(),
+                        (to, slot) -> to.i32(slot.fingerprint()).i64(slot.stamp()));
+    }
+
+    private static Invalidated readInvalidated(ByteReader in) {
+        return new Invalidated(in.i64(), in.list(from -> new Invalidated.Slot(from.i32(), from.i64())));
     }
 
     private static Effect readEffect(ByteReader in) {

@@ -17,6 +17,7 @@ import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Recalls;
 import io.concord.core.operation.Refusal;
@@ -62,6 +63,7 @@ final class BatchSamples {
                         5,
                         List.of(new BatchOperation.LocalHits(
                                 USERS, 9, List.of(ALICE.key().fingerprint())))));
+        operations.put("changes", new BatchOperation.Changes(3, "shop-1", 5, List.of(USERS), true));
         operations.put("claim", new BatchOperation.Claim(ALICE, 77, 5_000));
         operations.put("get-stale", new BatchOperation.Get(ALICE, true));
         operations.put("get-if-changed", new BatchOperation.GetIfChanged(ALICE, 9));
@@ -96,6 +98,7 @@ final class BatchSamples {
                         ALICE, HELLO, Precondition.none(), Expiry.byDefault(), false, Tags.of("team:a", "\u00e9")));
         changes.put("delete", new DataOperation.Delete(ALICE, Precondition.present(), true));
         changes.put("touch", new DataOperation.Touch(ALICE, Precondition.none(), Expiry.never()));
+        changes.put("invalidate", new DataOperation.Invalidate(ALICE, Tags.NONE, 5));
         changes.put("get-and-touch", new DataOperation.GetAndTouch(ALICE, Expiry.after(1_000)));
         changes.put("increment", new DataOperation.Increment(ALICE, -2, 100, Expiry.kept()));
         changes.put("delete-range", new DataOperation.DeleteRange(USERS, KeyRange.prefix("a"), false));
@@ -131,6 +134,11 @@ final class BatchSamples {
         var recalls = new Recalls(6, List.of(new Recalls.Keys(USERS, List.of(ALICE.key()))));
         outcomes.put("recalled", new BatchOutcome.Recalled(12, recalls));
         outcomes.put("held", new DataOutcome.Held(12, 3, 1_999, List.of(0L, 500L), recalls));
+        var invalidated =
+                new Invalidated(6, List.of(new Invalidated.Slot(ALICE.key().fingerprint(), 7)));
+        outcomes.put("changed", new BatchOutcome.Changed(12, 8, true, List.of(invalidated), Invalidated.NOTHING));
+        outcomes.put("subscribed", new DataOutcome.Subscribed(12, 3));
+        outcomes.put("stamped", new DataOutcome.Stamped(12, false, 7, true));
         outcomes.put("recalling", new Refusal.Recalling(12));
         outcomes.put("unchanged", new BatchOutcome.Unchanged(12));
         outcomes.put("contained", new BatchOutcome.Contained(9, true));

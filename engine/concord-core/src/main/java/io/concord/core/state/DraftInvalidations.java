@@ -1,0 +1,129 @@
+package io.concord.core.state;
+
+import io.concord.core.model.CacheKeys;
+import io.concord.core.model.Entry;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Namespace;
+import io.concord.core.model.Precondition;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Invalidation;
+import io.concord.core.operation.Operation;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Refusal;
+import java.util.Optional;
+
+/**
+ * The {@link Invalidations} that one command is changing, and the subscribers for which its writer must wait. Only {@link CacheKeys}
+ * and tags make it wait, so locks and configuration in the namespace of a cache do not.
+ */
+final class DraftInvalidations {
+    private final Invalidations before;
+    private Invalidations current;
+    private Optional<Invalidation> awaited = Optional.empty();
+
+    DraftInvalidations(Invalidations before) {
+        this.before = before;
+        this.current = before;
+    }
+
+    Invalidations current() {
+        return current;
+    }
+
+    Optional<Invalidation> awaited() {
+        return awaited;
+    }
+
+    void discard() {
+        current = before;
+        awaited = Optional.empty();
+    }
+
+    void replace(Subscribers others) {
+        current = current.with(others);
+    }
+
+    void open(Namespace namespace) {
+        current = current.opened(namespace);
+    }
+
+    void destroy(Namespace namespace) {
+        current = current.destroyed(namespace);
+        await(namespace);
+    }
+
+    /** Clears the subscribed caches. Clients must open the other ones again. */
+    void restore() {
+        current.caches().forEach(cache -> destroy(cache.getKey()));
+    }
+
+    void ofKey(Namespace namespace, Key key) {
+        if (current.covers(namespace)) {
+            ofSlot(namespace, key, key.fingerprint());
+        }
+    }
+
+    void ofKeys(Namespace namespace, PersistentMap<Key, Entry> entries) {
+        if (entries.size() > Invalidations.KEPT_MAX) {
+            ofRange(namespace, KeyRange.ALL);
+        } else {
+            entries.forEach(entry -> ofKey(namespace, entry.getKey()));
+        }
+    }
+
+    /** Invalidates all keys, because fingerprints have no order. */
+    void ofRange(Namespace namespace, KeyRange keys) {
+        current = current.ofAll(namespace);
+        if (CacheKeys.overlaps(keys)) {
+            await(namespace);
+        }
+    }
+
+    void ofTag(DataOperation.DeleteTagged delete) {
+        current = current.ofTag(delete.namespace(), delete.tag());
+        if (delete.namespace().isPresent()) {
+            await(delete.namespace().get());
+        } else if (!current.subscribers().byId().isEmpty()) {
+            awaited = Optional.of(new Invalidation(current.stamp(), Optional.empty()));
+        }
+    }
+
+    /**
+     * Records the writes that concern only local values, also if they are refused. A replacing fill may be a change at the source.
+     * It counts even without a subscriber, because a client keeps its values while it joins again. And local values can outlive their namespace.
+     */
+    void ofLocalValues(Operation operation, Outcome outcome) {
+        if (operation instanceof DataOperation.Fill fill && fill.put().precondition() instanceof Precondition.None) {
+            ofSlot(
+                    fill.at().namespace(),
+                    fill.at().key(),
+                    InvalidationTable.localSlot(fill.at().key()));
+        } else if (outcome instanceof Refusal.NamespaceMissing) {
+            if (operation instanceof DataOperation.Delete || operation instanceof DataOperation.Invalidate) {
+                var at = ((DataOperation.OnEntry) operation).at();
+                ofKey(at.namespace(), at.key());
+            } else if (operation instanceof DataOperation.DeleteRange range) {
+                ofRange(range.namespace(), range.keys());
+            } else if (operation instanceof DataOperation.DeleteTagged tagged) {
+                ofTag(tagged);
+            }
+        }
+    }
+
+    private void ofSlot(Namespace namespace, Key key, long slot) {
+        current = current.of(namespace, slot);
+        if (CacheKeys.contains(key)) {
+            await(namespace);
+        }
+    }
+
+    private void await(Namespace namespace) {
+        if (current.subscribers().has(namespace)) {
+            var only = awaited.isEmpty()
+                    ? Optional.of(namespace)
+                    : awaited.get().namespace().filter(namespace::equals);
+            awaited = Optional.of(new Invalidation(current.stamp(), only));
+        }
+    }
+}
