@@ -14,7 +14,6 @@ import io.concord.jcache.api.VersionedValue;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Conditions;
 import io.concord.jcache.operation.EntryState;
-import io.concord.jcache.operation.LocalReads;
 import io.concord.jcache.operation.Reads;
 import io.concord.jcache.operation.Removals;
 import io.concord.jcache.operation.Writes;
@@ -34,10 +33,12 @@ import javax.cache.processor.EntryProcessor;
 /** A cache whose entries are stored in a namespace of the cluster. */
 final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements ConcordCache<K, V> {
     private final ConcordCacheManager manager;
+    private final ResultsFactory results;
 
     ClusteredCache(ConcordCacheManager manager, OpenCache<K, V> open) {
         super(open);
         this.manager = manager;
+        this.results = new ResultsFactory(manager);
     }
 
     OpenCache<K, V> open() {
@@ -78,7 +79,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
             return type.cast(open.beans().statistics());
         }
         if (type == NearCacheStatistics.class) {
-            return type.cast(open.wiring().store().near());
+            return type.cast(results.statistics(open.wiring().store().near()));
         }
         throw new IllegalArgumentException("a Concord cache cannot be unwrapped to " + type.getName());
     }
@@ -106,6 +107,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     public void close() {
         manager.forget(this);
         open.lifeCycle().close();
+        results.close();
     }
 
     @Override
@@ -278,8 +280,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public CachedResults results(ResultPolicy policy) {
         var untyped = (ClusteredCache<Object, Object>) this;
-        return new ClusteredResults(
-                untyped, untyped.background(), (LocalReads<Object>) open.local(), policy, manager.resends);
+        return results.make(untyped, untyped.background(), policy);
     }
 
     @Override

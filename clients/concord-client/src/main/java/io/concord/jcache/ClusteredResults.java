@@ -8,12 +8,10 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.near.NearCache;
-import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.operation.LocalReads;
 import io.concord.jcache.operation.ResultEntries;
-import io.concord.jcache.result.Resends;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore.Filled;
 import io.concord.jcache.result.ResultStore.Look;
@@ -21,6 +19,7 @@ import io.concord.jcache.result.ResultStore.Slot;
 import io.concord.jcache.result.Scope;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,39 +34,46 @@ import org.jspecify.annotations.Nullable;
 /** Connects the callers of cached methods to {@link ResultState}: encodes their keys and lets their threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-final class ClusteredResults implements CachedResults {
+sealed class ClusteredResults implements CachedResults permits LocalResults {
     private final ConcordCache<Object, Object> cache;
-    private final Caller steps;
-    private final ResultPolicy policy;
-    private final ResultEntries entries;
-    private final ResultState state;
+    final Caller steps;
+    final ResultPolicy policy;
+    final ResultEntries entries;
+    final ResultState state;
     private final Snapshots snapshots;
     private final LocalReads<Object> local;
     private final NearCache near;
     private final Predicate<Key> settled;
     private final Supplier<@Nullable Type> checkedType;
 
-    /** @param background a call whose steps run on the threads of the cache manager */
-    ClusteredResults(
-            ConcordCache<Object, Object> cache,
-            Call<Object, Object> background,
-            LocalReads<Object> local,
-            ResultPolicy policy,
-            Resends resends) {
+    ClusteredResults(ClusteredCache<Object, Object> cache, ResultEntries entries, ResultState state) {
+        var background = entries.background();
         this.cache = cache;
         this.steps = background.where();
-        this.policy = policy;
-        this.entries = new ResultEntries(cache, background, policy.keyPrefix());
-        this.state = new ResultState(entries, policy, resends);
+        this.policy = state.policy();
+        this.entries = entries;
+        this.state = state;
         var store = background.wiring().store();
         this.snapshots = new Snapshots(store.keys(), store.values());
-        this.local = local;
+        this.local = cache.open().local();
         this.near = background.wiring().store().near();
         this.settled = state::isSettled;
         this.checkedType = () -> entries.checked(policy.resultType());
     }
 
-    private @Nullable Object localHit(Object key) {
+    Slot slot(Object key, Caller caller) {
+        return entries.slot(key, caller, policy.resultType());
+    }
+
+    List<Key> aliases(Slot slot) {
+        return entries.aliases(slot.key());
+    }
+
+    Object keyForLoad(Slot slot) {
+        return slot.scope() instanceof Scope.One one ? snapshots.forLoad(slot.key(), one.name()) : slot.key();
+    }
+
+    @Nullable Object localHit(Object key) {
         return skipsCopies() ? null : local.get(entries.stored(key), settled, checkedType);
     }
 
@@ -136,7 +142,7 @@ final class ClusteredResults implements CachedResults {
 
     private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> loader) {
         var slot = readable(key, caller);
-        var kept = slot != null && slot.scope() instanceof Scope.One one ? snapshots.forLoad(key, one.name()) : key;
+        var kept = slot == null ? key : keyForLoad(slot);
         if (kept != key) {
             slot = readable(kept, caller);
         }
@@ -148,7 +154,7 @@ final class ClusteredResults implements CachedResults {
     /** Returns null if the key cannot be stored and that counts as a miss. */
     private @Nullable Slot readable(Object key, Caller caller) {
         try {
-            var slot = entries.slot(key, caller, policy.resultType());
+            var slot = slot(key, caller);
             if (skipsCopies() && slot.scope() instanceof Scope.One one) {
                 near.invalidate(one.name());
             }
@@ -164,7 +170,7 @@ final class ClusteredResults implements CachedResults {
 
     private <T> CompletionStage<T> write(Object key, Function<Slot, CompletionStage<T>> write) {
         try {
-            return write.apply(entries.slot(key, steps, policy.resultType()));
+            return write.apply(slot(key, steps));
         } catch (UnsupportedKeyException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -173,8 +179,8 @@ final class ClusteredResults implements CachedResults {
     /** If the key is not cached here, removes the entries that other clients may have for it, and then fails. */
     private <T> CompletionStage<T> change(Object key, Function<Slot, CompletionStage<T>> change) {
         try {
-            var slot = entries.slot(key, steps, policy.resultType());
-            var aliases = entries.aliases(key);
+            var slot = slot(key, steps);
+            var aliases = aliases(slot);
             return aliases.isEmpty()
                     ? change.apply(slot)
                     : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
@@ -226,12 +232,20 @@ final class ClusteredResults implements CachedResults {
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
         var tags = policy.tags(key, value);
         try {
-            // The caller relies on an entry, so the rules of JCache for keys apply.
-            var slot = entries.slot(key, entries.name(key), steps, policy.resultType());
-            return state.create(slot, () -> create(slot, value, tags, false)).thenApply(Filled::existing);
+            var slot = slotToCreate(key);
+            return state.create(slot, () -> create(slot, value, tags)).thenApply(Filled::existing);
         } catch (UnsupportedKeyException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** The caller relies on an entry, so the rules of JCache for keys apply. */
+    Slot slotToCreate(Object key) {
+        return entries.slot(key, entries.name(key), steps, policy.resultType());
+    }
+
+    CompletionStage<Filled> create(Slot slot, Object value, Set<String> tags) {
+        return create(slot, value, tags, false);
     }
 
     private CompletionStage<Filled> create(Slot slot, Object value, Set<String> tags, boolean undecodable) {

@@ -11,6 +11,7 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.Values;
+import io.concord.jcache.local.Subscriber;
 import io.concord.jcache.near.Borrower;
 import io.concord.jcache.near.NearCache;
 import io.concord.jcache.operation.BulkRemovals;
@@ -47,6 +48,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final Resends resends = new Resends();
+    final Subscriber subscriber;
     private final ConcordCachingProvider provider;
     private final URI uri;
     private final WeakReference<ClassLoader> classLoader;
@@ -67,6 +69,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         this.properties = properties;
         this.environment = environment;
         this.threads = new ManagerThreads(key.classLoader());
+        this.subscriber = new Subscriber(environment.connection(), threads.timer());
         this.factory =
                 new CacheFactory(this, environment, threads, new Borrower(environment.connection(), threads.timer()));
     }
@@ -258,6 +261,11 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         return factory.borrower().suspend();
     }
 
+    @Override
+    public void dropLocalValues() {
+        subscriber.dropValues();
+    }
+
     /** Removes a closed cache from this manager. */
     void forget(ClusteredCache<?, ?> cache) {
         caches.remove(cache.getName(), cache);
@@ -274,6 +282,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         }
         provider.forget(this);
         new ArrayList<>(caches.values()).forEach(Cache::close);
+        subscriber.close();
         factory.borrower().close();
         threads.close();
         environment.connection().close();

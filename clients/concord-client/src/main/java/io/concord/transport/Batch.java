@@ -38,10 +38,10 @@ final class Batch {
         if (!operations.isEmpty() && (operations.size() >= operationsMax || bytes + size > bytesMax)) {
             return false;
         }
-        // A server of an earlier release refuses a whole batch that opens or clears a cache.
+        // A server of an earlier release refuses a whole batch with an operation that it does not know.
         if (!operations.isEmpty()
                 && (operations.get(0).opensCache() != pending.opensCache()
-                        || operations.get(0).clearsCache() != pending.clearsCache())) {
+                        || operations.get(0).needsFourthLevel() != pending.needsFourthLevel())) {
             return false;
         }
         bytes += size;

@@ -293,7 +293,9 @@ final class Dispatcher implements AutoCloseable {
     /** Ends operations without an outcome. The caller must complete their stages. */
     private List<Pending> failed(List<Pending> operations, String why) {
         for (var pending : operations) {
-            var reason = pending.recallPauseNanos() > 0 ? why + " while a client had not given back a lent entry" : why;
+            var reason = pending.recallPauseNanos() > 0
+                    ? why + " while a client had not given back a lent entry or dropped a local value"
+                    : why;
             pending.end(new Verdict.Failed(failover.unanswered(
                     pending.describe(), pending.maybeCarriedOut(), pending.submittedNanos(), reason)));
             queue.remove(pending);

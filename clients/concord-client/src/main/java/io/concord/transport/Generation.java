@@ -37,6 +37,8 @@ record Generation(int number, String clusterId) {
         var change = write.change();
         if (change instanceof DataOperation.Fill fill) {
             change = new DataOperation.Fill(fill.put(), clusterStamp(fill.stamp()));
+        } else if (change instanceof DataOperation.Invalidate put) {
+            change = new DataOperation.Invalidate(put.at(), put.tags(), clusterStamp(put.since()));
         } else if (submittedIn.number != number) {
             change = withoutRevisions(change);
         }

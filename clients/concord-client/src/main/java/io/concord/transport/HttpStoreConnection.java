@@ -115,6 +115,16 @@ public final class HttpStoreConnection implements StoreConnection {
     }
 
     @Override
+    public CompletionStage<Outcome> changes(BatchOperation.Changes changes) {
+        return loans.send(Pending.of(changes), changes.renews() ? LoanRequests.HOLD_NANOS : LoanRequests.TIMEOUT_NANOS);
+    }
+
+    @Override
+    public long clientStamp(long clusterStamp) {
+        return http.cluster().current().clientStamp(clusterStamp);
+    }
+
+    @Override
     public Subscription onNewCluster(Runnable listener) {
         return http.cluster().onChange(listener);
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the requests that keep loans. Writers wait for them, so each travels alone, beside the batches. After a failure they use
+ * Sends the requests that keep loans and subscriptions. Writers wait for them, so each travels alone, beside the batches. After a failure they use
  * another endpoint for a while, but move no other request there. Thread-safe.
  */
 final class LoanRequests {

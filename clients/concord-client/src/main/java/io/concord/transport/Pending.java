@@ -3,6 +3,7 @@ package io.concord.transport;
 import io.concord.core.model.RequestId;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.client.LocalRefusals;
 import java.time.Duration;
@@ -109,8 +110,12 @@ final class Pending {
     }
 
     /** Returns whether the operation needs format level 4, and its caller falls back to another one. */
-    boolean clearsCache() {
-        return operation instanceof BatchOperation.Write write && write.change().cachedOnly();
+    boolean needsFourthLevel() {
+        return operation instanceof BatchOperation.Write write
+                ? write.change().cachedOnly()
+                        || write.change() instanceof Subscribe
+                        || write.change() instanceof DataOperation.Invalidate
+                : operation instanceof BatchOperation.Changes;
     }
 
     /** Returns whether this is a write whose outcome has an entry. */
@@ -160,7 +165,8 @@ final class Pending {
             return;
         }
         underWay = false;
-        if (verdict instanceof Verdict.Recalling) {
+        if (verdict instanceof Verdict.Recalling recalling) {
+            isIndeterminate |= recalling.carriedOut();
             attempts = 1;
             recallPauseNanos =
                     Math.min(RECALL_PAUSE_NANOS_MAX, Math.max(RECALL_PAUSE_NANOS_MIN, recallPauseNanos * 3 / 2));

@@ -67,6 +67,16 @@ public interface StoreConnection extends AutoCloseable {
         return read(await).thenApply(Reply::outcome);
     }
 
+    /** Like {@link #hold}, for a subscriber's renewal or its waiting request. */
+    default CompletionStage<Outcome> changes(BatchOperation.Changes changes) {
+        return read(changes).thenApply(Reply::outcome);
+    }
+
+    /** Converts a stamp in an outcome of the present cluster, so that it compares with {@link #stamp}. */
+    default long clientStamp(long clusterStamp) {
+        return clusterStamp;
+    }
+
     /**
      * Calls a listener whenever another cluster has replaced the known one, until the subscription is closed. The listener discards
      * everything that depends on the old cluster's revisions, stamps or ids. It must not block or throw.

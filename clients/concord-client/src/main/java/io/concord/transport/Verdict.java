@@ -8,8 +8,12 @@ sealed interface Verdict {
     /** The operation has its outcome. */
     record Completed(Reply reply) implements Verdict {}
 
-    /** The operation waits for the recall of a lent entry. It must be sent again, but the endpoint has served it. */
-    record Recalling() implements Verdict {}
+    /**
+     * The operation waits until other clients have dropped their copies. It must be sent again, but the endpoint has served it.
+     *
+     * @param carriedOut true if it waits for local caches, and false if it waits for a lent entry
+     */
+    record Recalling(boolean carriedOut) implements Verdict {}
 
     /** The operation has failed and is not sent again. */
     record Failed(Failure failure) implements Verdict {}

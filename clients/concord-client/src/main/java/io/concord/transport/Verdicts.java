@@ -22,7 +22,7 @@ final class Verdicts {
             return forgotten(pending, endpoint);
         }
         if (isRecalling(reply.outcome())) {
-            return new Verdict.Recalling();
+            return new Verdict.Recalling(isUnconfirmed(reply.outcome()));
         }
         if (!(reply.outcome() instanceof BatchOutcome.Failed failed)) {
             return new Verdict.Completed(reply);
@@ -35,8 +35,13 @@ final class Verdicts {
         };
     }
 
+    private static boolean isUnconfirmed(Outcome outcome) {
+        return outcome instanceof BatchOutcome.Failed failed && failed.isUnconfirmed();
+    }
+
     static boolean isRecalling(Outcome outcome) {
-        return outcome instanceof Refusal.Recalling
+        return isUnconfirmed(outcome)
+                || outcome instanceof Refusal.Recalling
                 || (outcome instanceof BatchOutcome.Failed failed
                         && failed.effect() == ErrorCode.Effect.UNAVAILABLE
                         && failed.detail().startsWith(Refusal.Recalling.DETAIL));
@@ -57,10 +62,10 @@ final class Verdicts {
     }
 
     private static Verdict refused(Pending pending, String code, String detail, boolean replayed) {
-        // Opening a cache twice is harmless, and a cluster below the level has not cleared it. Their callers need the
+        // Opening a cache twice is harmless, and a cluster below the level has changed nothing. Their callers need the
         // code to fall back.
         boolean fallsBack = pending.opensCache()
-                || (pending.clearsCache()
+                || (pending.needsFourthLevel()
                         && (code.equals(ErrorCode.UPGRADE_UNFINISHED.code())
                                 || code.equals(ErrorCode.INVALID_REQUEST.code())));
         boolean isIndeterminate = pending.isIndeterminate() && !replayed && !fallsBack;

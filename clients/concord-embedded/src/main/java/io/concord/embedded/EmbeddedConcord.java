@@ -214,6 +214,7 @@ public final class EmbeddedConcord implements AutoCloseable {
                 .flatMap(link -> link.client().stream())
                 .anyMatch(client -> !(client instanceof Concord));
         withoutLoans(() -> store.run(server -> server.reset(mark, hasApplication || hasCaches)));
+        store.links().forEach(link -> link.client().ifPresent(EmbeddedLink.Client::dropLocalValues));
         tellClients();
     }
 

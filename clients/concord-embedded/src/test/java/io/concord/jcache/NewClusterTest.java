@@ -77,6 +77,23 @@ class NewClusterTest {
     }
 
     @Test
+    void local_values_and_loads_of_the_old_cluster_are_dropped() throws IOException {
+        var results = cache("values", "local").results(failure -> {});
+        changeOtherKeys(cache());
+        results.get("tea", () -> "old");
+        long stamp = results.stamp();
+
+        replaceCluster(() -> cache().remove("coffee"));
+        results.put("milk", "new", Set.of()).toCompletableFuture().join();
+        results.fill("tea", "old", stamp).toCompletableFuture().join();
+
+        assertThat(results.get("tea", () -> "new")).isEqualTo("new");
+        assertThat(results.get("tea")).isEqualTo("new");
+        cache().remove("tea");
+        assertThat(results.get("tea")).isNull();
+    }
+
+    @Test
     void only_a_load_that_began_in_the_new_cluster_is_stored() throws IOException {
         var results = cache().results(failure -> {});
         var writer = cache();

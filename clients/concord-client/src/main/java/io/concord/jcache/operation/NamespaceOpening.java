@@ -132,7 +132,7 @@ public final class NamespaceOpening implements AutoCloseable {
     }
 
     /** Sends a request once the namespace exists. If the namespace was destroyed since, the failure says so. */
-    <R> CompletionStage<R> whenOpen(Supplier<CompletionStage<R>> request) {
+    public <R> CompletionStage<R> whenOpen(Supplier<CompletionStage<R>> request) {
         return whenOpen(request, null);
     }
 
@@ -152,6 +152,11 @@ public final class NamespaceOpening implements AutoCloseable {
                 throw explained(isMissing(again) ? Objects.requireNonNullElse(noRoom, again) : again);
             });
         });
+    }
+
+    /** Returns whether the cluster has refused a request because of its release or format level. */
+    public static boolean isTooOld(Throwable failure) {
+        return OpeningRequest.isTooOld(failure);
     }
 
     private static boolean isMissing(Throwable thrown) {

@@ -9,6 +9,7 @@ import io.concord.jcache.codec.MethodKeys;
 import io.concord.jcache.near.LocalCopies;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore;
+import io.concord.jcache.result.ResultStore.Slot;
 import io.concord.jcache.result.Scope;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -38,8 +39,13 @@ public final class ResultEntries implements ResultStore {
         this.keys = wiring.store().keys().ofMethods();
     }
 
-    Call<Object, Object> background() {
+    public Call<Object, Object> background() {
         return background;
+    }
+
+    /** Returns whether a loader or writer must see the calls. */
+    public boolean hasLoaderOrWriter() {
+        return readsThrough() || wiring.writer().isConfigured();
     }
 
     /** With read-through, only the read itself can tell a hit from a miss. */
@@ -55,7 +61,7 @@ public final class ResultEntries implements ResultStore {
     public Slot slot(Object key, Caller caller, @Nullable Type resultType) {
         requireOpen();
         wiring.arguments().key(stored(key));
-        var name = readsThrough() || wiring.writer().isConfigured() ? name(key) : keys.encode(stored(key));
+        var name = hasLoaderOrWriter() ? name(key) : keys.encode(stored(key));
         return slot(key, name, caller, resultType);
     }
 
@@ -90,7 +96,7 @@ public final class ResultEntries implements ResultStore {
         unreliable.add(resultType);
     }
 
-    void requireOpen() {
+    public void requireOpen() {
         if (cache.isClosed()) {
             throw new IllegalStateException("cache '" + cache.getName() + "' is closed");
         }

@@ -1,0 +1,71 @@
+package io.concord.jcache;
+
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.local.LocalEntries;
+import io.concord.jcache.local.Subscription;
+import io.concord.jcache.operation.Call;
+import io.concord.jcache.operation.ResultEntries;
+import io.concord.jcache.result.ResultState;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the {@link CachedResults} of one cache. Those with local values share them. Thread-safe. */
+final class ResultsFactory {
+    private final ConcordCacheManager manager;
+    private volatile @Nullable Subscription subscription;
+
+    ResultsFactory(ConcordCacheManager manager) {
+        this.manager = manager;
+    }
+
+    CachedResults make(ClusteredCache<Object, Object> cache, Call<Object, Object> background, ResultPolicy policy) {
+        var entries = new ResultEntries(cache, background, policy.keyPrefix());
+        var settings = cache.open().settings();
+        var mode = settings.mode(policy);
+        if (mode.isLocal() && !entries.hasLoaderOrWriter()) {
+            var values = new LocalEntries(
+                    entries,
+                    subscription(cache.open()),
+                    settings.current(),
+                    mode.onUnavailable() == OnUnavailable.STALE);
+            return new LocalResults(cache, entries, values, new ResultState(values, policy, manager.resends));
+        }
+        if (mode.isLocal()) {
+            System.getLogger(ResultsFactory.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "values=local has no effect on cache '" + cache.getName()
+                                    + "': it has a loader or a writer");
+        }
+        return new ClusteredResults(cache, entries, new ResultState(entries, policy, manager.resends));
+    }
+
+    private synchronized Subscription subscription(OpenCache<?, ?> open) {
+        var made = subscription;
+        if (made == null) {
+            var store = open.wiring().store();
+            made = new Subscription(
+                    manager.subscriber,
+                    store.namespace(),
+                    store.opening(),
+                    open.settings().current().localEntriesMax());
+            open.wiring().statistics().countEvictionsBy(made.cache()::evictions);
+            subscription = made;
+        }
+        return made;
+    }
+
+    /** Returns the counters of the local values, or those of the near cache if there are none. */
+    NearCacheStatistics statistics(NearCacheStatistics ofNearCache) {
+        var made = subscription;
+        return made == null ? ofNearCache : made.cache();
+    }
+
+    synchronized void close() {
+        if (subscription != null) {
+            subscription.close();
+        }
+    }
+}

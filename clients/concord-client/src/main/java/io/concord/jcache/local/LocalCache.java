@@ -1,0 +1,187 @@
+package io.concord.jcache.local;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.jcache.api.NearCacheStatistics;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of one cache in this instance, with the invalidations and the lease that make them valid. Stamps are those of {@link
+ * io.concord.transport.StoreConnection#stamp}, unless they are called raw. Thread-safe; the {@link Subscriber} calls under its lock.
+ */
+public final class LocalCache implements NearCacheStatistics {
+    /** The fingerprint that every change in the cache invalidates. */
+    static final int ANY_KEY = 0;
+
+    /** The fingerprint that all tagged values share. */
+    static final int ANY_TAG = 1;
+
+    private static final int BUCKETS = 2_048;
+    private static final int EXPIRIES_PER_TICK_MAX = 4_096;
+    private static final long NO_LEASE = Long.MIN_VALUE;
+
+    final LongAdder hits = new LongAdder();
+    final LongAdder staleHits = new LongAdder();
+    private final Namespace namespace;
+    private final LocalMap values;
+    private final boolean refusesOvertaken;
+
+    /** The newest invalidation of the fingerprints in each bucket. A collision only refuses a load that was right. */
+    private final AtomicLongArray invalidated = new AtomicLongArray(BUCKETS);
+
+    private volatile long allInvalidated;
+    private volatile long stamp;
+    private volatile long rawSeen;
+    private volatile long leaseEndNanos = NO_LEASE;
+    private volatile boolean used;
+
+    LocalCache(Namespace namespace, long entriesMax, Set<SubscriberSafeguard> safeguards) {
+        this.namespace = namespace;
+        this.values = new LocalMap(entriesMax);
+        this.refusesOvertaken = safeguards.contains(SubscriberSafeguard.REFUSE_OVERTAKEN_LOAD);
+    }
+
+    Namespace namespace() {
+        return namespace;
+    }
+
+    /** Returns whether all changes that have returned to their writers are applied. Check this before {@link #find}. */
+    boolean isLeased(long nowNanos) {
+        if (!used) {
+            used = true;
+        }
+        long end = leaseEndNanos;
+        return end != NO_LEASE && nowNanos - end < 0;
+    }
+
+    LocalMap.@Nullable Entry find(Object key, long nowNanos) {
+        return values.get(key, nowNanos);
+    }
+
+    /** Stores an entry, unless it was invalidated after its stamp. */
+    boolean keep(LocalMap.Entry entry, boolean replacing, long nowNanos) {
+        return values.put(
+                entry,
+                nowNanos,
+                existing -> (existing == null || (replacing && existing.stamp() <= entry.stamp()))
+                        && (isValid(entry) || !refusesOvertaken));
+    }
+
+    private boolean isValid(LocalMap.Entry entry) {
+        long newest = allInvalidated;
+        for (int fingerprint : entry.fingerprints()) {
+            newest = Math.max(newest, invalidated.get(bucket(fingerprint)));
+        }
+        return newest <= entry.stamp();
+    }
+
+    private static int bucket(int fingerprint) {
+        return fingerprint & (BUCKETS - 1);
+    }
+
+    void drop(int fingerprint) {
+        values.invalidate(fingerprint, Long.MAX_VALUE);
+    }
+
+    void dropAll() {
+        values.invalidateAll(Long.MAX_VALUE);
+    }
+
+    /** Returns the raw stamp up to which all invalidations are applied. */
+    long seen() {
+        return rawSeen;
+    }
+
+    /** Returns a stamp that is no older than any applied invalidation. */
+    long stamp() {
+        return stamp;
+    }
+
+    /**
+     * Applies the answer to a request that began at {@link #seen} or before.
+     *
+     * @param own the part of the answer for this cache
+     * @param convert converts a raw stamp
+     */
+    void apply(BatchOutcome.Changed answer, Invalidated own, LongUnaryOperator convert) {
+        if (answer.stamp() <= rawSeen || own.isClosed()) {
+            return;
+        }
+        stamp = Math.max(stamp, convert.applyAsLong(answer.stamp()));
+        if (own.all() > rawSeen) {
+            allInvalidated = convert.applyAsLong(own.all());
+            values.invalidateAll(allInvalidated);
+        }
+        long newest = 0;
+        for (var slot : own.slots()) {
+            invalidate(slot.fingerprint(), slot.stamp(), convert);
+            newest = Math.max(newest, slot.stamp());
+        }
+        invalidate(ANY_KEY, newest, convert);
+        invalidate(ANY_TAG, answer.tags().all(), convert);
+        answer.tags().slots().forEach(slot -> invalidate(slot.fingerprint(), slot.stamp(), convert));
+        rawSeen = answer.stamp();
+    }
+
+    /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
+    private void invalidate(int fingerprint, long rawStamp, LongUnaryOperator convert) {
+        if (rawStamp > rawSeen) {
+            long at = convert.applyAsLong(rawStamp);
+            invalidated.accumulateAndGet(bucket(fingerprint), at, Math::max);
+            values.invalidate(fingerprint, at);
+        }
+    }
+
+    void leaseUntil(long endNanos) {
+        leaseEndNanos = endNanos;
+    }
+
+    void dropLease() {
+        leaseEndNanos = NO_LEASE;
+    }
+
+    /** The first answer of the new cluster invalidates the loads that are still under way. */
+    void forgetCluster() {
+        dropLease();
+        rawSeen = 0;
+        dropAll();
+    }
+
+    /** Frees expired values. Returns whether the application has used the cache since the last call. */
+    boolean tick(long nowNanos) {
+        values.removeExpired(nowNanos, EXPIRIES_PER_TICK_MAX);
+        boolean wasUsed = used;
+        used = false;
+        return wasUsed;
+    }
+
+    /** Returns how many values were removed to make room. */
+    public long evictions() {
+        return values.evictions();
+    }
+
+    @Override
+    public long localHits() {
+        return hits.sum();
+    }
+
+    @Override
+    public long staleHits() {
+        return staleHits.sum();
+    }
+
+    @Override
+    public long localEntries() {
+        return values.size();
+    }
+
+    @Override
+    public long recalls() {
+        return 0;
+    }
+}

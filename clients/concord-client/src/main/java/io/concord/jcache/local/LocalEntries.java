@@ -1,0 +1,208 @@
+package io.concord.jcache.local;
+
+import io.concord.core.model.Tag;
+import io.concord.core.model.Tags;
+import io.concord.jcache.codec.LocalKeys;
+import io.concord.jcache.management.CacheStatistics;
+import io.concord.jcache.operation.Caller;
+import io.concord.jcache.operation.ResultEntries;
+import io.concord.jcache.result.ResultState;
+import io.concord.jcache.result.ResultStore;
+import io.concord.jcache.result.Scope;
+import io.concord.jcache.setup.CacheSetup;
+import io.concord.transport.StoreConnection;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The local values of a cache as {@link ResultState} uses them. Evictions are those of the shared cache: the cluster reports them
+ * to all instances, also to this one.
+ */
+public final class LocalEntries implements ResultStore {
+    final ResultEntries shared;
+    final Subscription subscription;
+    final LocalCache cache;
+    final AtomicLong changes = new AtomicLong();
+    private final StoreConnection connection;
+    private final CacheStatistics statistics;
+    private final LocalKeys keys;
+    private final CacheSetup setup;
+    private final boolean servesStale;
+
+    public LocalEntries(ResultEntries shared, Subscription subscription, CacheSetup setup, boolean servesStale) {
+        this.shared = shared;
+        this.subscription = subscription;
+        this.cache = subscription.cache();
+        this.connection = subscription.connection();
+        this.statistics = shared.background().wiring().statistics();
+        this.keys = shared.background().wiring().store().keys().ofLocalValues();
+        this.setup = setup;
+        this.servesStale = servesStale;
+    }
+
+    /** Returns false while the cluster is too old, so that the values are shared. */
+    public boolean isLocal() {
+        return subscription.isSupported();
+    }
+
+    public LocalKeys keys() {
+        return keys;
+    }
+
+    public boolean isLeased() {
+        return cache.isLeased(connection.nanoTime());
+    }
+
+    /** Completes with whether a call that begins now may use the values. */
+    public CompletionStage<Boolean> whenValid() {
+        return isLeased() ? CompletableFuture.completedFuture(true) : subscription.validate();
+    }
+
+    /**
+     * Answers a read without a lock or a future, and counts a hit.
+     *
+     * @return the value; {@code ifAbsent} for a certain miss; null if the caller must use a slot
+     */
+    public @Nullable Object peek(Object key, ResultState state, @Nullable Object ifAbsent) {
+        long now = connection.nanoTime();
+        if (!cache.isLeased(now)) {
+            return null;
+        }
+        boolean settled = state.isSettled();
+        var stored = shared.stored(key);
+        var entry = cache.find(stored, now);
+        if (entry == null) {
+            return settled ? ifAbsent : null;
+        }
+        // A change can end between the lookup and the test, so the entry must still be there afterwards.
+        if (!settled
+                && (entry.fingerprints()[0] == LocalCache.ANY_KEY
+                        || !state.isSettled(entry.name())
+                        || cache.find(stored, now) != entry)) {
+            return null;
+        }
+        cache.hits.increment();
+        statistics.localHit();
+        return entry.value();
+    }
+
+    public LocalSlot slot(Object key, Caller caller, ResultState state) {
+        shared.requireOpen();
+        var named = keys.name(shared.stored(Objects.requireNonNull(key, "key")));
+        if (named.ambiguity() != null) {
+            subscription.warnOnce("drops the values of some keys at each eviction of any key", named.ambiguity());
+        }
+        return new LocalSlot(this, state, key, named, caller);
+    }
+
+    /** Returns the value in memory, valid or not. */
+    public @Nullable Object find(Object storedKey) {
+        var entry = cache.find(storedKey, connection.nanoTime());
+        return entry == null ? null : entry.value();
+    }
+
+    public boolean isEmpty() {
+        return cache.localEntries() == 0;
+    }
+
+    /** Returns whether the value is stored. */
+    boolean keep(LocalKeys.Named key, Object value, Tags tags, long stamp, boolean replacing) {
+        long now = connection.nanoTime();
+        long ttl = nanos(setup.timeToLive());
+        long idle = nanos(setup.timeToIdle());
+        var entry = new LocalMap.Entry(
+                key.key(),
+                value,
+                key.name(),
+                fingerprints(key, tags),
+                stamp,
+                now,
+                ttl == idle ? Long.MAX_VALUE : ttl,
+                idle);
+        boolean kept = key.isUnchanged() && cache.keep(entry, replacing, now);
+        if (kept) {
+            statistics.localPut();
+        }
+        return kept;
+    }
+
+    private static long nanos(Optional<Duration> time) {
+        return time.isEmpty() ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(time.get());
+    }
+
+    /** Other clients may evict an inexact key under a name that this one cannot know. */
+    private static int[] fingerprints(LocalKeys.Named key, Tags tags) {
+        int own = key.isExact() ? key.name().fingerprint() : LocalCache.ANY_KEY;
+        if (tags.isEmpty()) {
+            return new int[] {own};
+        }
+        var all = IntStream.builder().add(own).add(LocalCache.ANY_TAG);
+        tags.forEach(tag -> all.add(tag.fingerprint()));
+        return all.build().toArray();
+    }
+
+    @Override
+    public void forget(Scope scope) {
+        changes.incrementAndGet();
+        if (scope instanceof Scope.One one) {
+            cache.drop(one.name().fingerprint());
+            cache.drop(LocalCache.ANY_KEY);
+        } else if (scope instanceof Scope.Tagged tagged) {
+            cache.drop(new Tag(tagged.tag()).fingerprint());
+        } else {
+            cache.dropAll();
+        }
+    }
+
+    @Override
+    public boolean servesStale() {
+        return servesStale && isLocal();
+    }
+
+    @Override
+    public long stamp() {
+        return Math.max(shared.stamp(), cache.stamp());
+    }
+
+    @Override
+    public boolean fillsInBackground() {
+        return false;
+    }
+
+    @Override
+    public boolean sharesPuts() {
+        return false;
+    }
+
+    @Override
+    public long nanoTime() {
+        return shared.nanoTime();
+    }
+
+    @Override
+    public Runnable after(long nanos, Runnable task) {
+        return shared.after(nanos, task);
+    }
+
+    @Override
+    public void count(boolean hit, long sinceNanos) {
+        shared.count(hit, sinceNanos);
+    }
+
+    @Override
+    public CompletionStage<Boolean> clear() {
+        return shared.clear();
+    }
+
+    @Override
+    public CompletionStage<?> discard(Scope scope) {
+        return shared.discard(scope);
+    }
+}

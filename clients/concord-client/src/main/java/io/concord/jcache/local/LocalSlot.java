@@ -1,0 +1,143 @@
+package io.concord.jcache.local;
+
+import io.concord.core.model.Tags;
+import io.concord.core.operation.DataOutcome.Stamped;
+import io.concord.jcache.codec.LocalKeys;
+import io.concord.jcache.operation.Caller;
+import io.concord.jcache.result.ResultState;
+import io.concord.jcache.result.ResultStore.Confirmation;
+import io.concord.jcache.result.ResultStore.Filled;
+import io.concord.jcache.result.ResultStore.Look;
+import io.concord.jcache.result.ResultStore.Slot;
+import io.concord.jcache.result.ResultStore.Turn;
+import io.concord.jcache.result.Scope;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** One local value, as one call uses it. A call that finds the cluster too old continues with the shared entry. */
+public record LocalSlot(LocalEntries entries, ResultState state, Object key, LocalKeys.Named named, Caller caller)
+        implements Slot {
+    @Override
+    public Scope scope() {
+        return new Scope.One(named.name());
+    }
+
+    @Override
+    public Object identity() {
+        return named.isExact() ? scope() : named;
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return caller.isWaiting();
+    }
+
+    private Slot shared() {
+        return entries.shared.slot(key, caller, Object.class);
+    }
+
+    @Override
+    public CompletionStage<Look> read() {
+        return entries.whenValid()
+                .thenCompose(valid -> entries.isLocal()
+                        ? CompletableFuture.completedFuture(
+                                valid ? new Look(value(), Turn.MINE_HERE) : new Look(null, Turn.OFFLINE))
+                        : shared().read());
+    }
+
+    /** Any unsettled change may concern an inexact key. */
+    private @Nullable Object value() {
+        return named.isExact() || state.isSettled() ? entries.find(named.key()) : null;
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return value() != null;
+    }
+
+    @Override
+    public @Nullable Object stale() {
+        var value = entries.find(named.key());
+        if (value != null) {
+            entries.cache.staleHits.increment();
+        }
+        return value;
+    }
+
+    @Override
+    public CompletionStage<Look> claim(long loader, int millis) {
+        return read();
+    }
+
+    @Override
+    public void release(long loader) {
+        // Each instance loads for itself, so the cluster has no claim.
+    }
+
+    @Override
+    public CompletionStage<Filled> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
+        if (!entries.isLocal()) {
+            return shared().fill(value, tags, stamp, replacing);
+        }
+        var all = tags.isEmpty() ? Tags.NONE : Tags.of(tags);
+        return replacing
+                ? replaceIfUnchanged(value, all, new AtomicLong(stamp)).thenApply(kept -> new Filled(kept, null))
+                : CompletableFuture.completedFuture(new Filled(entries.keep(named, value, all, stamp, false), null));
+    }
+
+    /** Keeps the value with exactly the stamp of its eviction. A later stamp could hide another instance's change. */
+    @Override
+    public CompletionStage<Confirmation> put(Object value, Set<String> tags) {
+        var all = Tags.of(tags);
+        long changes = entries.changes.get();
+        return entries.subscription
+                .invalidate(named.name(), Tags.NONE, 0)
+                .<Confirmation>thenApply(evicted -> {
+                    keep(value, all, evicted);
+                    var since = new AtomicLong(evicted.stamp());
+                    return () -> replaceIfUnchanged(value, all, since);
+                })
+                .exceptionallyCompose(failure -> {
+                    if (entries.isLocal()) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    // This put is late now, and must not undo a change that has passed it.
+                    return changes == entries.changes.get()
+                            ? shared().put(value, tags)
+                            : remove().<Confirmation>thenApply(found -> () -> CompletableFuture.completedFuture(false));
+                });
+    }
+
+    /** Evicts the key everywhere. If that was its first change since the stamp, keeps the value and advances the stamp. */
+    private CompletionStage<Boolean> replaceIfUnchanged(Object value, Tags tags, AtomicLong since) {
+        long before = since.get();
+        return entries.subscription.invalidate(named.name(), tags, before).thenApply(evicted -> {
+            if (!evicted.unchanged() || (!named.isExact() && evicted.stamp() != before + 1)) {
+                return false;
+            }
+            since.set(evicted.stamp());
+            return keep(value, tags, evicted);
+        });
+    }
+
+    private boolean keep(Object value, Tags tags, Stamped evicted) {
+        return evicted.stamp() != 0 && entries.keep(named, value, tags, evicted.stamp(), true);
+    }
+
+    /** Stores the value unless this instance has one. Only after {@link LocalEntries#whenValid}. */
+    public Filled create(Object value, Set<String> tags) {
+        entries.subscription.warnOnce(
+                "has local values, so putIfAbsent is atomic only within each instance",
+                "use values=shared if instances must agree");
+        boolean stored = entries.keep(named, value, Tags.of(tags), entries.stamp(), false);
+        return new Filled(stored, stored ? null : entries.find(named.key()));
+    }
+
+    @Override
+    public CompletionStage<Boolean> remove() {
+        return entries.shared.slot(key, named.name(), caller, null).remove();
+    }
+}

@@ -1,0 +1,15 @@
+package io.concord.jcache.local;
+
+/** Rules of local caches that the simulation switches off, to show that it finds the fault. A real client has all of them. */
+enum SubscriberSafeguard {
+    /** A lease counts from the sending of its renewal. */
+    COUNT_FROM_SENDING,
+    /** The answer to a waiting request grants no lease, because its member may be behind. */
+    ONLY_RENEWALS_LEASE,
+    /** A subscriber drops its leases before it leaves. */
+    LEAVE_DROPS_LEASE,
+    /** A late answer for an earlier id grants no lease. */
+    LEASE_OF_CURRENT_ID,
+    /** A value is not stored if its key or a tag was invalidated after its stamp. */
+    REFUSE_OVERTAKEN_LOAD
+}

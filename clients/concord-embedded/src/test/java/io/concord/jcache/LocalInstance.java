@@ -1,0 +1,99 @@
+package io.concord.jcache;
+
+import static org.awaitility.Awaitility.await;
+
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.UnavailableException;
+import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.jcache.operation.Exceptions;
+import io.concord.settings.ClientSettings;
+import io.concord.settings.NearSettings;
+import io.concord.transport.HttpStoreConnection;
+import io.concord.transport.StoreConnection;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import javax.cache.CacheManager;
+import javax.cache.configuration.MutableConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/** One instance of an application with the cache "prices". A test can replace the answers to its requests. */
+final class LocalInstance implements ResultPolicy {
+    final CacheManager manager;
+    final ConcordCache<Object, Object> cache;
+    final CachedResults results;
+    final List<Object> requests = new CopyOnWriteArrayList<>();
+
+    /** Returns null to send the request. */
+    volatile Function<Object, @Nullable CompletionStage<?>> answers = request -> null;
+
+    private final ResultMode mode;
+
+    @SuppressWarnings("unchecked")
+    LocalInstance(String address, ResultMode mode, MutableConfiguration<Object, Object> configuration) {
+        this.mode = mode;
+        var loader = getClass().getClassLoader();
+        var real = HttpStoreConnection.open(
+                ClientSettings.read(URI.create(address), new Properties(), loader), Exceptions::of);
+        var connection = (StoreConnection) Proxy.newProxyInstance(
+                loader, new Class<?>[] {StoreConnection.class}, (proxy, method, arguments) -> {
+                    if (method.getReturnType() != CompletionStage.class) {
+                        return method.invoke(real, arguments);
+                    }
+                    requests.add(arguments[0]);
+                    var answer = answers.apply(arguments[0]);
+                    return answer != null ? answer : method.invoke(real, arguments);
+                });
+        manager = new ConcordCachingProvider(
+                        (key, properties) -> SharedStore.environment(connection, NearSettings.STANDARD))
+                .getCacheManager(URI.create("concord://h1/"), null);
+        cache = manager.createCache("prices", configuration).unwrap(ConcordCache.class);
+        cache.useForResults(Eviction.UNSET, false);
+        results = cache.results(this);
+    }
+
+    Object load(Object key, Object value) {
+        return results.get(key, () -> value);
+    }
+
+    NearCacheStatistics counters() {
+        return cache.unwrap(NearCacheStatistics.class);
+    }
+
+    LocalInstance leased() {
+        long before = counters().localHits();
+        await().pollInterval(Duration.ofMillis(5))
+                .until(() -> load("probe", 1).equals(1) && counters().localHits() > before);
+        return this;
+    }
+
+    @Override
+    public Optional<ResultMode> mode() {
+        return Optional.of(mode);
+    }
+
+    @Override
+    public Set<String> tags(Object key, Object value) {
+        return key.equals("tea") ? Set.of("drinks") : Set.of();
+    }
+
+    @Override
+    public boolean isMiss(Throwable failure) {
+        return failure instanceof UnavailableException || failure instanceof UnsupportedKeyException;
+    }
+
+    @Override
+    public void notStored(Throwable failure) {}
+}
