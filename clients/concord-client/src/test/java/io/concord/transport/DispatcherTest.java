@@ -106,6 +106,21 @@ class DispatcherTest {
     }
 
     @Test
+    void an_unconfirmed_write_stays_at_its_endpoint_and_ends_indeterminate() {
+        prime();
+        planRecalls(Reply.first(BatchOutcome.Failed.of(ErrorCode.TIMEOUT, BatchOutcome.Failed.UNCONFIRMED)), 1_000);
+
+        var write = put("a", "1");
+        IntStream.range(0, 1_000).forEach(i -> pass(Duration.ofMillis(20)));
+
+        assertThat(write)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withCauseInstanceOf(IndeterminateException.class);
+        assertThat(exchange.asked()).containsOnly(H1);
+    }
+
+    @Test
     void a_hold_leaves_a_silent_endpoint_but_batches_stay() {
         var loans = new LoanRequests(dispatcher, new FakeTokens("t1"), exchange, environment);
         var join = Pending.of(new Hold(Hold.JOIN, "shop", 0, List.of(), false), ids.next());

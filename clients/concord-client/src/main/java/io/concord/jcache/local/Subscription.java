@@ -9,6 +9,7 @@ import io.concord.core.operation.DataOutcome.Stamped;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.operation.NamespaceOpening;
 import io.concord.transport.StoreConnection;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -70,7 +71,7 @@ public final class Subscription implements AutoCloseable {
 
     /** Never fails, because an unsubscribed cache is only slower. */
     private CompletionStage<Boolean> join() {
-        var before = joining.get();
+        var before = Objects.requireNonNull(joining.get());
         if (!before.isDone() || connection.nanoTime() - retryAtNanos < 0 || subscriber.covers(cache)) {
             return before;
         }
@@ -83,7 +84,7 @@ public final class Subscription implements AutoCloseable {
                 attempt.complete(true);
             });
         }
-        return joining.get();
+        return Objects.requireNonNull(joining.get());
     }
 
     private void joined(boolean succeeded, @Nullable Throwable failure) {

@@ -1,0 +1,79 @@
+package io.concord.jcache.local;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.protocol.batch.BatchOutcome.Changed;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class SubscriberStateTest {
+    private final Set<SubscriberSafeguard> all = EnumSet.allOf(SubscriberSafeguard.class);
+    private final SubscriberState state = new SubscriberState("shop", all, stamp -> stamp, 0);
+    private final LocalCache prices = new LocalCache(new Namespace("prices"), 10, all);
+
+    @Test
+    void only_an_idle_client_leaves() {
+        join(prices, 0);
+        for (int second = 0; second < 200; second++) {
+            renew(second, true);
+            assertThat(prices.isLeased(nanos(second))).isTrue();
+        }
+
+        for (int second = 200; second < 400; second++) {
+            renew(second, true);
+        }
+
+        assertThat(state.nextFarewell()).isEqualTo(new Subscribe(7, "shop", List.of()));
+        assertThat(state.waitNanos(nanos(400))).isEqualTo(SubscriberState.NEVER);
+    }
+
+    @Test
+    void a_client_rests_after_its_second_dismissal() {
+        join(prices, 0);
+        renew(0, false);
+        assertThat(state.rests(0)).isFalse();
+
+        join(prices, 5);
+        renew(5, false);
+
+        assertThat(state.rests(nanos(14))).isTrue();
+        assertThat(state.rests(nanos(15))).isFalse();
+    }
+
+    @Test
+    void a_late_answer_confirms_nothing_for_a_cache_that_it_lacks() {
+        join(prices, 0);
+        var early = requireNonNull(state.nextWait(0));
+        join(new LocalCache(new Namespace("pages"), 10, all), 0);
+
+        state.answered(early, answer(true), 0);
+
+        assertThat(requireNonNull(state.nextWait(0)).request().seen()).isZero();
+    }
+
+    private void join(LocalCache cache, int second) {
+        state.subscribed(state.subscription(cache), cache, 7, nanos(second));
+    }
+
+    private void renew(int second, boolean active) {
+        var sent = state.nextRenewal(nanos(second));
+        if (sent != null) {
+            state.answered(sent, answer(active), nanos(second));
+        }
+    }
+
+    private static Changed answer(boolean active) {
+        return new Changed(1, 9, active, List.of(Invalidated.NOTHING), Invalidated.NOTHING);
+    }
+
+    private static long nanos(int seconds) {
+        return TimeUnit.SECONDS.toNanos(seconds);
+    }
+}
