@@ -200,7 +200,8 @@ public final class Node implements AutoCloseable {
                         leasesMax),
                 new MemoryGuard(() -> log.localView().memoryBytes(), member.cluster()::memoryBytesMax),
                 access,
-                member.cacheUse());
+                member.cacheUse(),
+                member.subscribers().confirmations());
     }
 
     private RateLimits rates(NodeHost host) {
@@ -235,7 +236,8 @@ public final class Node implements AutoCloseable {
                         host::gaps,
                         host::providerKeysReadAt,
                         member.peers(),
-                        member.cacheUse()::localHits),
+                        member.cacheUse()::localHits,
+                        member.subscribers()::delaysWithin),
                 new NodeDiagnosis.Allowances(
                         config.raft().electionTimeout(), config.access().clockSkew()),
                 clock);

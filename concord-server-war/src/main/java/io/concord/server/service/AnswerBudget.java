@@ -5,6 +5,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOutcome;
+import java.util.stream.Stream;
 
 /**
  * Limits the size of the answer to a batch. The client must ask again for outcomes that do not fit. The first outcome always
@@ -51,6 +52,11 @@ final class AnswerBudget {
     }
 
     private static long sizeOf(Outcome outcome) {
+        if (outcome instanceof BatchOutcome.Changed changed) {
+            return Stream.concat(changed.caches().stream(), Stream.of(changed.tags()))
+                    .mapToLong(one -> (one.slots().size() + 1L) * (Integer.BYTES + Long.BYTES))
+                    .sum();
+        }
         return outcome instanceof BatchOutcome.KeyPage page
                 ? page.keys().stream().mapToLong(key -> key.text().length()).sum()
                 : outcome.returned().stream().mapToLong(AnswerBudget::sizeOf).sum();

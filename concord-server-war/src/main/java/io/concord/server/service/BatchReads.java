@@ -42,7 +42,7 @@ record BatchReads(KeyspaceView view, CacheUse use, Author caller) implements Bat
 
     @Override
     public Outcome awaitRecalls(BatchOperation.AwaitRecalls await) {
-        return new BatchOutcome.Recalled(view.revision(), RecallWaits.owed(view, caller, await));
+        return new BatchOutcome.Recalled(view.revision(), CachePolls.owed(view, caller, await));
     }
 
     @Override

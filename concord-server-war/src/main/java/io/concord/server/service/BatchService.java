@@ -6,7 +6,6 @@ import io.concord.core.model.Limits;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.HeldBack;
-import io.concord.core.operation.Hold;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
@@ -25,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -43,14 +44,14 @@ public final class BatchService {
     private final StoreService store;
     private final BatchLimits limits;
     private final Claims claims;
-    private final RecallWaits recalls;
+    private final CachePolls polls;
 
     public BatchService(ReplicatedLog log, StoreService store, BatchLimits limits) {
         this(log, store, limits, Claims.NONE, Runnable::run);
     }
 
     public BatchService(ReplicatedLog log, StoreService store, BatchLimits limits, Claims claims, Executor answers) {
-        this.recalls = new RecallWaits(log, answers);
+        this.polls = new CachePolls(log, store, answers);
         this.claims = claims;
         this.log = log;
         this.store = store;
@@ -77,21 +78,9 @@ public final class BatchService {
     public CompletionStage<BatchResponse> execute(
             Caller caller, BatchRequest request, Deadline deadline, Optional<Fence> fence) {
         requireSize(request);
-        var only = request.operations().size() == 1 ? request.operations().get(0) : null;
-        if (only instanceof BatchOperation.Write write && write.change() instanceof Hold) {
-            caller.auditRecord().keepsLoans();
-        } else if (only instanceof BatchOperation.AwaitRecalls await) {
-            caller.auditRecord().keepsLoans();
-            log.localView()
-                    .loans()
-                    .holder(await.holder(), caller.author())
-                    .ifPresent(holder -> await.hits().stream()
-                            .filter(hits -> holder.namespaces().contains(hits.namespace()))
-                            .forEach(store.cacheUse()::read));
-            return recalls.await(caller.author(), await, deadline)
-                    .thenCompose(ended -> carryOut(caller, request, deadline, Optional.empty()));
-        }
-        return carryOut(caller, request, deadline, fence);
+        return polls.arrived(caller, request.operations(), deadline)
+                .map(wait -> wait.thenCompose(ended -> carryOut(caller, request, deadline, Optional.empty())))
+                .orElseGet(() -> carryOut(caller, request, deadline, fence));
     }
 
     private CompletionStage<BatchResponse> carryOut(
@@ -99,10 +88,16 @@ public final class BatchService {
         var operations = request.operations();
         var submission = new Submission(store, log, caller, deadline, fence);
         var returned = new AnswerBudget(Limits.ANSWER_BYTES_MAX);
-        var writes = new ArrayList<Submission.Write>();
+        var writes = new ArrayList<Supplier<Reply>>();
+        var before = log.localView();
         for (var operation : operations) {
             if (operation instanceof BatchOperation.Write write) {
-                writes.add(submission.add(write.requestId(), write.change().inLog(), () -> admit(write, returned)));
+                var added = submission.add(write.requestId(), write.change().inLog(), () -> admit(write, returned));
+                writes.add(() -> confirmed(
+                        added.reply(),
+                        () -> request.wantsStamp()
+                                && before.outcomeOf(caller.author(), write.requestId())
+                                        .isPresent()));
             }
         }
         // An empty batch is submitted, too: clients send it to learn the cluster's time.
@@ -111,6 +106,7 @@ public final class BatchService {
                 ? fresh(operations, caller, deadline)
                 : submission
                         .sendAsBatch(request.wantsStamp() ? 0 : RECALL_WAIT_MILLIS, needsBarrier(operations))
+                        .thenCompose(done -> store.confirmations().awaitBriefly(submission.invalidations(), deadline))
                         .thenCompose(done -> submission.wasBarrier()
                                 ? CompletableFuture.completedFuture(local(caller))
                                 : fresh(operations, caller, deadline));
@@ -119,6 +115,20 @@ public final class BatchService {
                         operations,
                         replies(request, submission.heldBack(), writes.iterator(), source, local(caller))))
                 .thenApply(replies -> new BatchResponse(store.stampMillis(), replies, stamp(request, replies)));
+    }
+
+    /**
+     * Returns the reply unless a subscriber has yet to confirm it. The write has happened, so its first answer is indeterminate.
+     * Resends wait like a recall, because released clients pause an endpoint after each indeterminate answer.
+     */
+    private Reply confirmed(Reply reply, BooleanSupplier isResend) {
+        if (store.confirmations().mayAnswer(reply)) {
+            return reply;
+        }
+        if (isResend.getAsBoolean()) {
+            return Reply.first(new Refusal.Recalling(0));
+        }
+        throw Confirmations.unconfirmed();
     }
 
     /** Only clients that know stamps open caches, so they get their first one with that answer. */
@@ -233,7 +243,7 @@ public final class BatchService {
     }
 
     private List<Reply> replies(
-            BatchRequest request, HeldBack heldBack, Iterator<Submission.Write> writes, Source fresh, Source local) {
+            BatchRequest request, HeldBack heldBack, Iterator<Supplier<Reply>> writes, Source fresh, Source local) {
         var operations = request.operations();
         var budget = new AnswerBudget(Limits.ANSWER_BYTES_MAX);
         var replies = new ArrayList<Reply>(operations.size());
@@ -245,7 +255,7 @@ public final class BatchService {
                                 waits(read, heldBack)
                                         ? new Refusal.Recalling(0)
                                         : (read.stale() ? local : fresh).answer(read))
-                        : writes.next().reply();
+                        : writes.next().get();
                 reply = request.wantsStamp() && reply.outcome() instanceof Refusal.Recalling ? reply : forClient(reply);
             } catch (RequestFailure | CompletionException e) {
                 reply = Reply.first(BatchOutcomes.failed(e));

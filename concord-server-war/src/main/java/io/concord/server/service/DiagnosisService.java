@@ -3,11 +3,14 @@ package io.concord.server.service;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
 import io.concord.core.doctor.StoreFacts;
+import io.concord.core.state.Subscriber;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -29,7 +32,8 @@ public final class DiagnosisService {
             Supplier<List<String>> gaps,
             Supplier<Optional<Instant>> providerKeysReadAt,
             PeerProbe peers,
-            LongSupplier localHits) {}
+            LongSupplier localHits,
+            Function<Duration, List<Subscriber>> delaysWithin) {}
 
     private final Cluster cluster;
     private final ReplicatedLog log;
@@ -73,7 +77,10 @@ public final class DiagnosisService {
     }
 
     StoreFacts store() {
-        return StoreFacts.of(log.localView(), instruments.localHits().getAsLong());
+        return StoreFacts.of(
+                log.localView(),
+                instruments.localHits().getAsLong(),
+                instruments.delaysWithin().apply(Duration.ofMinutes(StoreFacts.RECENT_MINUTES)));
     }
 
     boolean hasDisk() {

@@ -74,10 +74,10 @@ public record HistoryService(StoreService store) {
         var caller = write.caller();
         return store.read(caller, ANY_ENTRY, write.deadline()).thenCompose(view -> {
             // An earlier attempt may have succeeded, and the history may have dropped the commit since.
-            var earlier = view.outcomeOf(caller.author(), write.requestId())
-                    .filter(outcome -> outcome instanceof Edited && outcome.revision() > revision);
+            var earlier = view.replyTo(caller.author(), write.requestId())
+                    .filter(reply -> reply.outcome() instanceof Edited edited && edited.revision() > revision);
             if (earlier.isPresent() && !isWhole(view.past().changesOf(revision))) {
-                return CompletableFuture.completedFuture(new Reply(earlier.get(), true));
+                return store.confirmations().held(earlier.get(), write.deadline());
             }
             var undo = undoOf(caller, revision, view);
             // An undo without keys needs no permission, so it must not reach the log.

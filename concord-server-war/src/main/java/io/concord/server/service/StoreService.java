@@ -20,6 +20,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Preview;
 import io.concord.server.service.cache.CacheUse;
@@ -49,10 +50,18 @@ public final class StoreService {
     private final MemoryGuard memory;
     private final AccessControl access;
     private final CacheUse cacheUse;
+    private final Confirmations confirmations;
 
     /** Creates a service with its own access control. */
     public StoreService(ReplicatedLog log, Clock clock, StoreLimits limits, MemoryGuard memory) {
-        this(log, clock, limits, memory, new AccessControl(), new CacheUse(log::localView));
+        this(
+                log,
+                clock,
+                limits,
+                memory,
+                new AccessControl(),
+                new CacheUse(log::localView),
+                new Confirmations(log, Runnable::run, confirmation -> {}));
     }
 
     public StoreService(
@@ -61,7 +70,9 @@ public final class StoreService {
             StoreLimits limits,
             MemoryGuard memory,
             AccessControl access,
-            CacheUse cacheUse) {
+            CacheUse cacheUse,
+            Confirmations confirmations) {
+        this.confirmations = confirmations;
         this.cacheUse = cacheUse;
         this.access = access;
         this.log = log;
@@ -77,6 +88,10 @@ public final class StoreService {
 
     public CacheUse cacheUse() {
         return cacheUse;
+    }
+
+    Confirmations confirmations() {
+        return confirmations;
     }
 
     public AccessControl access() {
@@ -213,7 +228,7 @@ public final class StoreService {
         }
         var submission = new Submission(this, log, context.caller(), context.deadline(), context.fence());
         var write = submission.add(context.requestId(), operation, this::stampMillis);
-        return submission.sendAlone().thenApply(done -> write.reply());
+        return submission.sendAlone().thenCompose(done -> confirmations.held(write.reply(), context.deadline()));
     }
 
     /**
@@ -305,12 +320,13 @@ public final class StoreService {
      * the request again instead.
      */
     public CompletionStage<Optional<Outcome>> outcomeOf(Caller caller, RequestId requestId, Deadline deadline) {
-        return log.linearizableView(deadline).thenApply(view -> {
+        return log.linearizableView(deadline).thenCompose(view -> {
             var rules = caller.admittedTo(view).rules();
             if (!access.allowsAnything(caller, rules)) {
                 access.require(caller, rules, List.of(Permission.anything(Verb.READ)));
             }
-            var outcome = view.outcomeOf(caller.author(), requestId);
+            var reply = view.replyTo(caller.author(), requestId);
+            var outcome = reply.map(Reply::outcome);
             if (outcome.filter(OutcomeContent::isIn).isPresent() && !access.allows(caller, rules, EVERYTHING)) {
                 throw new RequestFailure(
                         ErrorCode.FORBIDDEN,
@@ -318,7 +334,14 @@ public final class StoreService {
                                 + "' read all of it; send the request again with the same id to"
                                 + " get the first answer again");
             }
-            return outcome;
+            return reply.isEmpty()
+                    ? CompletableFuture.completedFuture(outcome)
+                    : confirmations.held(reply.get(), deadline).handle((confirmed, failure) -> {
+                        if (failure != null) {
+                            throw UnavailableException.notNow(BatchOutcome.Failed.UNCONFIRMED + "; ask again");
+                        }
+                        return outcome;
+                    });
         });
     }
 

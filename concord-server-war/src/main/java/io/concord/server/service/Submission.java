@@ -6,6 +6,7 @@ import io.concord.core.command.Command;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.RequestId;
 import io.concord.core.operation.HeldBack;
+import io.concord.core.operation.Invalidation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,6 +194,13 @@ final class Submission {
         return held;
     }
 
+    /** Returns the invalidations that subscribers must confirm before their writes are answered. */
+    List<Invalidation> invalidations() {
+        return writes.stream()
+                .flatMap(write -> write.reply == null ? Stream.empty() : write.reply.invalidation().stream())
+                .toList();
+    }
+
     private static CompletionStage<Void> fail(List<Write> sent, Throwable failure) {
         sent.forEach(write -> write.failure = failure);
         return CompletableFuture.completedFuture(null);
@@ -242,7 +251,8 @@ final class Submission {
                 throw new CompletionException(RequestFailure.causeOf(failure));
             }
             var inLog = Objects.requireNonNull(reply, "the submission has not completed");
-            return fence == null ? inLog : new Reply(fence.within(inLog.outcome(), operation), inLog.replayed());
+            var outcome = fence == null ? inLog.outcome() : fence.within(inLog.outcome(), operation);
+            return new Reply(outcome, inLog.replayed(), inLog.invalidation());
         }
 
         private boolean isRecalling() {

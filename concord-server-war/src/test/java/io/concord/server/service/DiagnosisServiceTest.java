@@ -40,7 +40,8 @@ class DiagnosisServiceTest {
                     () -> List.of("Add a bell."),
                     Optional::empty,
                     () -> CompletableFuture.completedFuture(List.of(PEER)),
-                    () -> 0),
+                    () -> 0,
+                    time -> List.of()),
             ALLOWANCES,
             CLOCK);
 

@@ -25,6 +25,7 @@ import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 import io.concord.server.Node;
 import io.concord.server.raft.requests.PauseWatch;
+import io.concord.server.service.AccessControl;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.MemoryGuard;
 import io.concord.server.service.ReplicatedLog;
@@ -61,7 +62,10 @@ final class Edits {
                 log,
                 Clock.systemUTC(),
                 node.service(StoreService.class).orElseThrow().limits(),
-                new MemoryGuard(() -> 0, () -> Long.MAX_VALUE));
+                new MemoryGuard(() -> 0, () -> Long.MAX_VALUE),
+                new AccessControl(),
+                node.member().cacheUse(),
+                node.member().subscribers().confirmations());
     }
 
     void put(String key, String text) {

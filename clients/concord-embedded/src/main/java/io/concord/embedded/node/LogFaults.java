@@ -6,6 +6,7 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Hold;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.state.KeyspaceView;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterStatus;
@@ -84,7 +85,9 @@ final class LogFaults {
         return command instanceof Command.Batch batch
                 ? batch.writes().stream().allMatch(LogFaults::isRenewal)
                 : command instanceof Command.Write write
-                        && (write.operation() instanceof DataOperation.KeepLease || write.operation() instanceof Hold);
+                        && (write.operation() instanceof DataOperation.KeepLease
+                                || write.operation() instanceof Hold
+                                || write.operation() instanceof Subscribe);
     }
 
     private static boolean isRecalling(Reply reply) {

@@ -91,7 +91,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
                 new ReplicaThread("concord-raft", tickMillis, this::applied, this::leadershipChanged, setup.failStop());
         this.submitter = new Submitter(
                 (command, whenDecided) -> thread.offer((member, now) -> member.propose(command, now, whenDecided)),
-                () -> thread.offer((member, now) -> member.reportCommits()),
+                this::reportCommits,
                 peers,
                 setup.completions(),
                 observer::committed);
@@ -279,6 +279,11 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
             formatLevels.forEach(member::announced);
             member.connected(formatLevels.keySet(), now);
         });
+    }
+
+    /** Tells the followers of new commits without a delay, if this member leads. */
+    public void reportCommits() {
+        thread.offer((member, now) -> member.reportCommits());
     }
 
     private void applied(long index) {

@@ -1,6 +1,7 @@
 package io.concord.server.raft.node;
 
 import io.concord.core.format.FormatVersions;
+import io.concord.core.state.Dismissals;
 import io.concord.core.state.Keyspace;
 import io.concord.raft.consensus.Settings;
 import io.concord.raft.replica.ReplicaStatus;
@@ -79,6 +80,7 @@ public final class RaftNode implements AutoCloseable {
     private final ReportExchange reports;
     private final RaftLog log;
     private final NodeCaches caches;
+    private final NodeSubscribers subscribers;
     private final FailStop failStop = new FailStop(this::stopServing);
     private final PauseWatch pauses = new PauseWatch(System::nanoTime);
     private final AppliedTime time;
@@ -157,6 +159,7 @@ public final class RaftNode implements AutoCloseable {
                 store.replies(),
                 new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
         this.caches = new NodeCaches(member, log, cluster, clock, threads.answers());
+        this.subscribers = new NodeSubscribers(member, log, clock, threads.answers());
         store.onCommit(caches::committed);
         member.onLeadershipChange(this::leadershipChanged);
     }
@@ -175,6 +178,10 @@ public final class RaftNode implements AutoCloseable {
 
     public CacheUse cacheUse() {
         return caches.use();
+    }
+
+    public NodeSubscribers subscribers() {
+        return subscribers;
     }
 
     public Claims claims() {
@@ -231,6 +238,8 @@ public final class RaftNode implements AutoCloseable {
         pauses.begin();
         // Not on threads.pulse(): its other jobs send messages, and a hanging peer can hold them up.
         new PeriodicJobs(threads.timers()).every(PauseWatch.BEAT_MILLIS, "pauses", pauses::beat);
+        new PeriodicJobs(threads.timers()).every(Dismissals.INTERVAL_MILLIS, "subscribers", subscribers::pulse);
+        threads.periodicJobs().every(REPORT_MILLIS, "confirmations", subscribers::repeat);
         threads.periodicJobs().every(REPORT_MILLIS, "report", this::report);
         threads.periodicJobs().every(REPORT_MILLIS, "quorum", new QuorumWatch(config.nodeId(), cluster, events)::look);
         var ticker = new Ticker(member::status, log::appendOwn, clock, cluster::newHistoryShare);
@@ -462,6 +471,8 @@ public final class RaftNode implements AutoCloseable {
                 reports.onExamined(answer);
             } else if (message instanceof PeerMessage.OfCaches ofCaches) {
                 caches.received(ofCaches, reply);
+            } else if (message instanceof PeerMessage.Confirmed confirmed) {
+                subscribers.confirmations().received(confirmed.confirmations());
             }
         }
     }

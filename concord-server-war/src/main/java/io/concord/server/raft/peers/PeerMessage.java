@@ -2,6 +2,7 @@ package io.concord.server.raft.peers;
 
 import io.concord.core.format.FormatLevel;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.server.service.Confirmations.Confirmation;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.PeerReports;
 import io.concord.server.service.SelfReport;
@@ -64,4 +65,12 @@ public sealed interface PeerMessage {
 
     /** The answer to a {@link Claim} with the same {@code id}. */
     record Claimed(long id, boolean loads) implements OfCaches {}
+
+    /** Tells the other members what subscribers have confirmed. */
+    record Confirmed(List<Confirmation> confirmations) implements PeerMessage {
+        @Override
+        public int level() {
+            return FormatLevel.FOURTH;
+        }
+    }
 }

@@ -8,6 +8,7 @@ import io.concord.core.format.FormatVersions;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.wire.EntryFormat;
+import io.concord.server.service.Confirmations.Confirmation;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.cache.CacheUse;
 import java.nio.ByteBuffer;
@@ -28,6 +29,7 @@ import java.nio.ByteBuffer;
  * 8 Reads    u16 count; for each: string namespace, i64 hits, i64 misses, i64 local hits, u16 count, i32 fingerprints of keys
  * 9 Claim    i64 id, string namespace, string key, i64 loader, i32 ms
  * 10 Claimed i64 id, bool loads
+ * 11 Confirmed u16 count; for each: i64 subscriber, i64 stamp
  * </pre>
  *
  * <p>Tags from 6 on go only to members that announce their level, so the format keeps its version.
@@ -44,6 +46,7 @@ final class PeerMessageCodec {
     private static final int READS = 8;
     private static final int CLAIM = 9;
     private static final int CLAIMED = 10;
+    private static final int CONFIRMED = 11;
 
     private static final int APPLIED = 0;
     private static final int NOT_LEADER = 1;
@@ -78,6 +81,11 @@ final class PeerMessageCodec {
                     .i32(claim.millis());
         } else if (message instanceof PeerMessage.Claimed answer) {
             out.u8(CLAIMED).i64(answer.id()).bool(answer.loads());
+        } else if (message instanceof PeerMessage.Confirmed confirmed) {
+            out.u8(CONFIRMED)
+                    .list(
+                            confirmed.confirmations(),
+                            (to, one) -> to.i64(one.subscriber()).i64(one.stamp()));
         }
         return out.toByteArray();
     }
@@ -96,6 +104,7 @@ final class PeerMessageCodec {
             case CLAIM ->
                 new PeerMessage.Claim(in.i64(), new BatchOperation.Claim(EntryFormat.readName(in), in.i64(), in.i32()));
             case CLAIMED -> new PeerMessage.Claimed(in.i64(), in.bool());
+            case CONFIRMED -> new PeerMessage.Confirmed(in.list(from -> new Confirmation(from.i64(), from.i64())));
             case EXAMINE -> new PeerMessage.Examine(in.i64());
             case EXAMINED -> new PeerMessage.Examined(in.i64(), SelfReportFormat.read(in));
             default -> throw FormatException.unknownTag(FORMAT, tag);

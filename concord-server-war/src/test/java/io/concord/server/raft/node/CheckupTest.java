@@ -145,7 +145,8 @@ class CheckupTest {
                         () -> List.of(gaps),
                         Optional::empty,
                         node.peers(),
-                        () -> 0),
+                        () -> 0,
+                        node.subscribers()::delaysWithin),
                 new NodeDiagnosis.Allowances(Duration.ofSeconds(1), Duration.ofSeconds(30)),
                 clock);
         var checkups = new CheckupService(node.cluster(), diagnoses, traffic, node.reports(), node.answers(), clock);

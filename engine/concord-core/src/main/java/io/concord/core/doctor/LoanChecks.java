@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 /** Reports the use of coherent near caches, and the clients that have delayed writers. */
 final class LoanChecks {
-    private static final int RECENT_MINUTES = 10;
 
     private LoanChecks() {}
 
@@ -29,7 +28,7 @@ final class LoanChecks {
     }
 
     private static List<Loans.Delay> recentDelays(KeyspaceView view) {
-        return view.loans().delaysSince(view.timeMillis() - RECENT_MINUTES * 60_000L);
+        return view.loans().delaysSince(view.timeMillis() - StoreFacts.RECENT_MINUTES * 60_000L);
     }
 
     private static Finding late(List<Loans.Delay> delays) {
@@ -39,7 +38,7 @@ final class LoanChecks {
                 Subject.CLUSTER,
                 Measure.words("waited " + last.millis() + " ms for the near cache of the client '"
                         + Escaped.text(last.client()) + "' of '" + last.author() + "'; delays in the last "
-                        + RECENT_MINUTES + " minutes: " + delays.size()),
+                        + StoreFacts.RECENT_MINUTES + " minutes: " + delays.size()),
                 "a killed client causes one delay. If there are more, check its pauses and its network, or set its"
                         + " near cache to 'validated'");
     }

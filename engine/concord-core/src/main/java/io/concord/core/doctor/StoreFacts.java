@@ -1,6 +1,7 @@
 package io.concord.core.doctor;
 
 import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.Subscriber;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,14 +15,26 @@ public record StoreFacts(long evictableBytes, List<Finding> namespaces) {
     /** Also stands for a member of a release that reports no such facts. */
     public static final StoreFacts NONE = new StoreFacts(0, List.of());
 
+    /** For how long a client is reported after it has delayed a writer. */
+    public static final int RECENT_MINUTES = 10;
+
     public StoreFacts {
         namespaces = List.copyOf(namespaces);
     }
 
     public static StoreFacts of(KeyspaceView view, long localHits) {
+        return of(view, localHits, List.of());
+    }
+
+    /** Also reports the subscribers that have recently delayed a writer. */
+    public static StoreFacts of(KeyspaceView view, long localHits, List<Subscriber> delays) {
         return new StoreFacts(
                 view.evictableBytes(),
-                Stream.concat(NamespaceChecks.of(view).stream(), LoanChecks.of(view, localHits))
+                Stream.of(
+                                NamespaceChecks.of(view).stream(),
+                                LoanChecks.of(view, localHits),
+                                SubscriberChecks.of(view, delays))
+                        .flatMap(findings -> findings)
                         .toList());
     }
 }

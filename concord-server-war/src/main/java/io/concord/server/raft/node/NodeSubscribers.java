@@ -1,0 +1,115 @@
+package io.concord.server.raft.node;
+
+import io.concord.core.state.Dismissals;
+import io.concord.core.state.Subscriber;
+import io.concord.server.raft.member.RaftMember;
+import io.concord.server.raft.peers.PeerMessage;
+import io.concord.server.raft.requests.RaftLog;
+import io.concord.server.service.Confirmations;
+import io.concord.server.service.Confirmations.Confirmation;
+import io.concord.server.service.Deadline;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Does a member's work for local caches: it shares confirmations, notices late subscribers, and as the leader dismisses them. */
+public final class NodeSubscribers {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final int DELAYS_MAX = 16;
+
+    private record Delay(Subscriber subscriber, long nanoTime) {}
+
+    private final RaftMember member;
+    private final RaftLog log;
+    private final Clock clock;
+    private final Confirmations confirmations;
+    private final AtomicBoolean isDismissing = new AtomicBoolean();
+    private volatile long stamp;
+
+    // Guarded by this.
+    private final Map<Long, Delay> delays = new LinkedHashMap<>();
+    private Dismissals dismissals = new Dismissals();
+    private long ledTerm;
+
+    NodeSubscribers(RaftMember member, RaftLog log, Clock clock, Executor answers) {
+        this.member = member;
+        this.log = log;
+        this.clock = clock;
+        this.confirmations = new Confirmations(
+                log, answers, one -> member.peers().sendToOthers(new PeerMessage.Confirmed(List.of(one))));
+        log.onApplied(this::applied);
+    }
+
+    public Confirmations confirmations() {
+        return confirmations;
+    }
+
+    /** Returns the last subscribers that were suspended and have kept a writer waiting. */
+    public synchronized List<Subscriber> delaysWithin(Duration time) {
+        return delays.values().stream()
+                .filter(delay -> System.nanoTime() - delay.nanoTime() < time.toNanos())
+                .map(Delay::subscriber)
+                .toList();
+    }
+
+    /** Runs the timers of all subscribers. Called periodically. */
+    synchronized void pulse() {
+        var status = member.status();
+        if (status.leads() && status.term() != ledTerm) {
+            ledTerm = status.term();
+            dismissals = new Dismissals();
+        }
+        var view = log.localView();
+        var due = dismissals.next(
+                view, confirmations::heardOf, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), clock.millis());
+        noteLate(view.subscriptions().all());
+        if (status.leads() && due.isPresent() && isDismissing.compareAndSet(false, true)) {
+            log.appendOwn(due.get(), Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> isDismissing.set(false));
+        }
+    }
+
+    /** As the leader, repeats all confirmations for members that cannot reach each other. Called periodically. */
+    void repeat() {
+        confirmations.prune();
+        var all = log.localView().subscriptions().all().stream()
+                .map(one -> new Confirmation(
+                        one.id(), confirmations.heardOf(one.id()).stamp()))
+                .toList();
+        if (member.status().leads() && !all.isEmpty()) {
+            member.peers().sendToOthers(new PeerMessage.Confirmed(all));
+        }
+    }
+
+    private void noteLate(List<Subscriber> subscribers) {
+        var late = new HashSet<Long>();
+        for (var subscriber : subscribers) {
+            if (dismissals.owingMillis(subscriber.id()) >= Confirmations.BATCH_WAIT_MILLIS) {
+                late.add(subscriber.id());
+                if (subscriber.suspended()) {
+                    delays.put(subscriber.id(), new Delay(subscriber, System.nanoTime()));
+                }
+            }
+        }
+        confirmations.setLate(late);
+        while (delays.size() > DELAYS_MAX) {
+            delays.remove(delays.keySet().iterator().next());
+        }
+    }
+
+    /** A writer waits for subscribers on the followers, so those must learn of an invalidation at once. */
+    private void applied() {
+        var view = log.localView();
+        if (view.stamp() != stamp
+                && !view.subscriptions().isEmpty()
+                && member.status().leads()) {
+            stamp = view.stamp();
+            member.reportCommits();
+        }
+    }
+}
