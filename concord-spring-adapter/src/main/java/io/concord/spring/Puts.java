@@ -69,6 +69,9 @@ record Puts(ConcordSpringCache cache, CachedResults results, Reach reach, Direct
     }
 
     private Write direct(OptionalLong stamp) {
+        if (stamp.isPresent() && results.isLocal() && UnwrappedLoads.isLoad()) {
+            return (key, value) -> results.fill(key, value, stamp.getAsLong());
+        }
         return (key, value) -> {
             var put = stamp.isPresent()
                     ? reach.tolerating(results.fillOrEvict(key, value, stamp.getAsLong()), RefusedException.class)
