@@ -62,14 +62,19 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     private volatile boolean closed;
 
     ConcordCacheManager(
-            ConcordCachingProvider provider, ManagerKey key, Properties properties, ManagerEnvironment environment) {
+            ConcordCachingProvider provider,
+            ManagerKey key,
+            Properties properties,
+            ManagerEnvironment environment,
+            ManagerThreads threads,
+            Subscriber subscriber) {
         this.provider = provider;
         this.uri = key.uri();
         this.classLoader = new WeakReference<>(key.classLoader());
         this.properties = properties;
         this.environment = environment;
-        this.threads = new ManagerThreads(key.classLoader());
-        this.subscriber = new Subscriber(environment.connection(), threads.timer());
+        this.threads = threads;
+        this.subscriber = subscriber;
         this.factory =
                 new CacheFactory(this, environment, threads, new Borrower(environment.connection(), threads.timer()));
     }

@@ -1,6 +1,7 @@
 package io.concord.jcache;
 
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.local.Subscriber;
 import io.concord.settings.ClientSettings;
 import java.net.URI;
 import java.util.ArrayList;
@@ -84,7 +85,9 @@ public class ConcordCachingProvider implements CachingProvider {
         }
         try {
             var environment = environments.apply(key, properties);
-            var manager = new ConcordCacheManager(this, key, properties, environment);
+            var threads = ManagerThreads.of(key.classLoader());
+            var subscriber = new Subscriber(environment.connection(), threads.timer());
+            var manager = new ConcordCacheManager(this, key, properties, environment, threads, subscriber);
             environment.connection().attach(manager);
             return manager;
         } catch (IllegalArgumentException e) {

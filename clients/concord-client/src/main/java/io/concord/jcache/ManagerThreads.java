@@ -14,39 +14,32 @@ import org.jspecify.annotations.Nullable;
  * The threads of one cache manager: some run the steps of asynchronous operations, some run {@code loadAll}, which may block, and
  * one runs timeouts. All are daemon threads, started on demand and stopped when idle.
  */
-final class ManagerThreads implements AutoCloseable {
+record ManagerThreads(Executor steps, Executor loads, Timer timer, Runnable shutdown) implements AutoCloseable {
     private static final int STEP_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
     private static final int LOAD_THREADS = 4;
     private static final int STEPS_WAITING_MAX = 65_536;
     private static final int LOADS_WAITING_MAX = 1_024;
     private static final long IDLE_SECONDS = 10;
 
-    private final ThreadPoolExecutor steps;
-    private final ThreadPoolExecutor loads;
-    private final ScheduledThreadPoolExecutor alarms;
-
     /** @param loader the application's class loader, which becomes the context class loader; null for the system's */
-    ManagerThreads(@Nullable ClassLoader loader) {
-        steps = pool("concord-step-", STEP_THREADS, STEPS_WAITING_MAX, loader);
-        loads = pool("concord-load-", LOAD_THREADS, LOADS_WAITING_MAX, loader);
+    static ManagerThreads of(@Nullable ClassLoader loader) {
+        var steps = pool("concord-step-", STEP_THREADS, STEPS_WAITING_MAX, loader);
+        var loads = pool("concord-load-", LOAD_THREADS, LOADS_WAITING_MAX, loader);
         // Justification of the handler: timeouts after close can be dropped, because closing the connection fails all
         // waiting
         // operations.
-        alarms = new ScheduledThreadPoolExecutor(1, named("concord-alarm-", loader), (task, pool) -> {});
+        var alarms = new ScheduledThreadPoolExecutor(1, named("concord-alarm-", loader), (task, pool) -> {});
         alarms.setRemoveOnCancelPolicy(true);
         alarms.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         alarms.allowCoreThreadTimeOut(true);
+        return new ManagerThreads(steps, loads, timer(alarms), () -> {
+            steps.shutdown();
+            loads.shutdown();
+            alarms.shutdownNow();
+        });
     }
 
-    Executor steps() {
-        return steps;
-    }
-
-    Executor loads() {
-        return loads;
-    }
-
-    Timer timer() {
+    private static Timer timer(ScheduledThreadPoolExecutor alarms) {
         return (nanos, task) -> {
             var scheduled = alarms.schedule(task, nanos, TimeUnit.NANOSECONDS);
             return () -> scheduled.cancel(false);
@@ -78,8 +71,6 @@ final class ManagerThreads implements AutoCloseable {
     /** Lets the submitted steps and loads finish and cancels all timeouts. Does not wait. */
     @Override
     public void close() {
-        steps.shutdown();
-        loads.shutdown();
-        alarms.shutdownNow();
+        shutdown.run();
     }
 }
