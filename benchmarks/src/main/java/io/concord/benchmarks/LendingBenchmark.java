@@ -21,7 +21,7 @@ public final class LendingBenchmark implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(6);
     private static final Duration BORROWING_MAX = Duration.ofSeconds(30);
 
-    private final List<ProcessHandle> members = members();
+    private final MemberProcesses members = new MemberProcesses();
     private final List<ConcordCachingProvider> providers = new ArrayList<>();
     private final List<Cache<Integer, String>> readers = new ArrayList<>();
     private final Cache<Integer, String> writer = open("off");
@@ -36,19 +36,6 @@ public final class LendingBenchmark implements AutoCloseable {
                 benchmark.run(clients);
             }
         }
-    }
-
-    private static List<ProcessHandle> members() {
-        var pids = System.getProperty("benchmark.pids", "");
-        if (!pids.matches("[0-9]+(,[0-9]+)*")) {
-            throw new IllegalArgumentException(
-                    "benchmark.pids is '" + pids + "'; set it to the process ids of the members, such as 101,102,103");
-        }
-        return Arrays.stream(pids.split(","))
-                .map(pid -> ProcessHandle.of(Long.parseLong(pid))
-                        .orElseThrow(() ->
-                                new IllegalArgumentException("benchmark.pids has " + pid + ", which is not running")))
-                .toList();
     }
 
     private Cache<Integer, String> open(String near) {
@@ -104,20 +91,11 @@ public final class LendingBenchmark implements AutoCloseable {
 
     private double idleCores() throws InterruptedException {
         int key = lentKey();
-        long before = processorNanos();
-        Thread.sleep(IDLE.toMillis());
-        double cores = (double) (processorNanos() - before) / IDLE.toNanos();
+        double cores = members.coresDuring(IDLE);
         if (withoutLoan(key) > 0) {
             throw new IllegalStateException("an idle client has lost its loan; use a machine that does nothing else");
         }
         return cores;
-    }
-
-    private long processorNanos() {
-        return members.stream()
-                .mapToLong(
-                        member -> member.info().totalCpuDuration().orElseThrow().toNanos())
-                .sum();
     }
 
     @Override

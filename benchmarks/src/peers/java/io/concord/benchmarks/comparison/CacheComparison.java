@@ -29,6 +29,7 @@ public final class CacheComparison {
         var hazelcast = servers.hazelcast();
         var concord = servers.concord();
         var shared = List.of(
+                new Application("Concord, `local`", () -> CacheManagers.concordLocal(concord)),
                 new Application("Concord, `coherent`", () -> CacheManagers.concord(concord, "coherent")),
                 new Application("Concord, no near cache", () -> CacheManagers.concord(concord, "off")),
                 new Application("Redis", () -> CacheManagers.redis(redis)),
@@ -45,6 +46,7 @@ public final class CacheComparison {
                 new Table("calls a second", all.stream().map(Application::name).toList());
         turns.measure(WORKLOADS, workload -> trials(workload, workload.work() == Work.HITS ? all : shared), table);
         table.print();
+        System.out.println("With `local` and with Caffeine, each instance runs the method itself. The others share its result.");
     }
 
     private static List<Trial> trials(Workload workload, List<Application> applications) {

@@ -20,6 +20,14 @@ final class CacheManagers {
                 .build();
     }
 
+    static CacheManager concordLocal(Servers.Secured concord) {
+        var properties = concord.properties("off");
+        properties.setProperty("concord.client.values", "local");
+        // Otherwise a failed call would count as a fast one.
+        properties.setProperty("concord.client.on-unavailable", "fail");
+        return ConcordCacheManager.builder(concord.uri(), properties).build();
+    }
+
     /** Waits for each write, as the other managers do. */
     static CacheManager redis(Cluster cluster) {
         var connections =
