@@ -5967,6 +5967,7 @@ components:
         hits: { description: "Ignored, so that you can write back what you read", type: integer, format: int64 }
         misses: { description: "Ignored, so that you can write back what you read", type: integer, format: int64 }
         evictions: { description: "Ignored, so that you can write back what you read", type: integer, format: int64 }
+        subscribers: { description: "Ignored, so that you can write back what you read", type: integer }
         application: { $ref: '#/components/schemas/NamespaceChoices' }
         operator: { $ref: '#/components/schemas/NamespaceChoices' }
     Namespace:
@@ -5984,6 +5985,7 @@ components:
         hits: { type: integer, format: int64, description: "Reads that found an entry, on all members since this node started. From format level 3." }
         misses: { type: integer, format: int64, description: "Reads that found no entry, on all members since this node started. From format level 3." }
         evictions: { type: integer, format: int64, description: "Entries evicted since the namespace was created. From format level 3." }
+        subscribers: { type: integer, description: "Clients that keep values of this cache in their own memory. Missing if there are none." }
         application: { $ref: '#/components/schemas/NamespaceChoices' }
         operator: { $ref: '#/components/schemas/NamespaceChoices' }
     NamespaceChoices:

@@ -42,6 +42,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.ObjectInputFilter;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -137,6 +138,10 @@ public class ConcordServer {
         gauges.watch(service(Connections.class));
         gauges.watch(running.member().cluster());
         gauges.watch(running.member().log());
+        gauges.watchDelays(() -> running.member()
+                .subscribers()
+                .delaysWithin(Duration.ofMinutes(1))
+                .size());
         gauges.watch(() -> running.tokenAlarm().isPresent());
         gauges.watch(running.watches());
         gauges.watch(service(AccessControl.class));

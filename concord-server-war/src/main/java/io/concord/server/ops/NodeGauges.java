@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.eclipse.microprofile.metrics.MetricRegistry;
@@ -73,6 +74,15 @@ public class NodeGauges {
         gauge(connections, "concord_connections", "Standing connections of clients", Connections::count);
     }
 
+    /** Registers the number of subscribers that have delayed a writer in the last minute. */
+    public void watchDelays(IntSupplier delays) {
+        gauge(
+                delays,
+                "concord_subscriber_delays",
+                "Clients with local caches that were suspended in the last minute while a writer waited",
+                IntSupplier::getAsInt);
+    }
+
     /** Registers numbers from the replicated state: caches, history, revocations, rules and tokens. */
     public void watch(ReplicatedLog replica) {
         gauge(
@@ -80,6 +90,11 @@ public class NodeGauges {
                 "concord_store_evictable_bytes",
                 "Approximate memory of evictable caches, which give way to other data",
                 log -> log.localView().evictableBytes());
+        gauge(
+                replica,
+                "concord_subscribers",
+                "Clients that receive invalidations for local caches",
+                log -> log.localView().subscriptions().all().size());
         gauge(
                 replica,
                 "concord_loan_holders",

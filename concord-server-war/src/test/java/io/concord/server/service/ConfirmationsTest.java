@@ -65,6 +65,23 @@ class ConfirmationsTest {
     }
 
     @Test
+    void a_change_under_a_lock_waits_too() {
+        var lock = delete(Namespace.DEFAULT, "locks/nightly/1").at();
+        long token = node.write(new DataOperation.Increment(lock, 1, 0, Expiry.never()))
+                .join()
+                .outcome()
+                .revision();
+        var fenced = new WriteContext(
+                ALICE, new RequestId("r-1"), Deadline.in(LONG), Optional.of(Fence.of("nightly;" + token)));
+
+        var write = node.store.write(fenced, EVICT);
+        assertThat(write).isNotDone();
+        node.changes(subscriber, stamp(), true).join();
+
+        assertThat(write).isCompleted();
+    }
+
+    @Test
     void a_subscriber_that_leaves_releases_the_writer() {
         var write = node.write(EVICT);
 

@@ -99,7 +99,8 @@ public final class NamespaceCommand extends CommandGroup {
                                     "EVICTABLE",
                                     "HITS",
                                     "MISSES",
-                                    "EVICTIONS")
+                                    "EVICTIONS",
+                                    "SUBSCRIBERS")
                             .rows(
                                     spaces,
                                     "namespace",
@@ -111,7 +112,8 @@ public final class NamespaceCommand extends CommandGroup {
                                     "evictable",
                                     "hits",
                                     "misses",
-                                    "evictions"));
+                                    "evictions",
+                                    "subscribers"));
         }
     }
 

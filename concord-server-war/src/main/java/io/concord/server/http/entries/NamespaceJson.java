@@ -38,15 +38,17 @@ final class NamespaceJson {
             "bytes",
             "hits",
             "misses",
-            "evictions");
+            "evictions",
+            "subscribers");
 
     private NamespaceJson() {}
 
-    static JsonObjectBuilder described(NamespaceSummary summary, CacheUse.Counts reads) {
-        return described(summary)
+    static JsonObjectBuilder described(NamespaceSummary summary, CacheUse.Counts reads, long subscribers) {
+        var object = described(summary)
                 .add("hits", reads.hits())
                 .add("misses", reads.misses())
                 .add("evictions", summary.evictions());
+        return subscribers == 0 ? object : object.add("subscribers", subscribers);
     }
 
     static JsonObjectBuilder described(NamespaceSummary summary) {

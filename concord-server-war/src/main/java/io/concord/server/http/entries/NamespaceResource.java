@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Creates, lists, clears and destroys namespaces. A namespace is named in the path, or as {@code ?namespace=} if a path cannot
@@ -72,7 +73,7 @@ public class NamespaceResource extends StoreResource {
         return requests.view(request, query, permission, view -> isFound(summaries(view, one)))
                 .thenApply(view -> {
                     var array = JSON.createArrayBuilder();
-                    summaries(view, one).stream().map(describer()).forEach(array::add);
+                    summaries(view, one).stream().map(describer(view)).forEach(array::add);
                     return EntryResponses.listed(view, "namespaces", array);
                 });
     }
@@ -99,7 +100,7 @@ public class NamespaceResource extends StoreResource {
                         Permission.whole(Verb.READ, namespace),
                         view -> isFound(summaries(view, Optional.of(namespace))))
                 .thenApply(view -> view.namespace(namespace)
-                        .map(describer())
+                        .map(describer(view))
                         .map(object ->
                                 EntryResponses.json(object, view.revision()).build())
                         .orElseGet(() -> EntryResponses.namespaceMissing(view, namespace)));
@@ -195,10 +196,16 @@ public class NamespaceResource extends StoreResource {
     }
 
     /** Leaves out the counts during an upgrade: a script may write the answer back to an older member, which refuses them. */
-    private Function<NamespaceSummary, JsonObjectBuilder> describer() {
+    private Function<NamespaceSummary, JsonObjectBuilder> describer(KeyspaceView view) {
+        var subscribers = view.subscriptions().all().stream()
+                .flatMap(subscriber -> subscriber.namespaces().stream())
+                .collect(Collectors.groupingBy(namespace -> namespace, Collectors.counting()));
         return cluster.status().formatLevel() < FormatLevel.CACHES
                 ? NamespaceJson::described
-                : summary -> NamespaceJson.described(summary, store.cacheUse().everywhere(summary.namespace()));
+                : summary -> NamespaceJson.described(
+                        summary,
+                        store.cacheUse().everywhere(summary.namespace()),
+                        subscribers.getOrDefault(summary.namespace(), 0L));
     }
 
     private static String subject(Namespace namespace) {

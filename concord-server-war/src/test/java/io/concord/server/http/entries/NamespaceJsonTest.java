@@ -21,7 +21,8 @@ class NamespaceJsonTest {
         var eviction = new EvictionSettings(Evictable.UNSET, Evictable.YES, 100, 900);
         return NamespaceJson.described(
                 new NamespaceSummary(PRICES, eviction.under(operator), operator, eviction, 1, 2, 3, 4),
-                new CacheUse.Counts(5, 6, 0));
+                new CacheUse.Counts(5, 6, 0),
+                2);
     }
 
     @ParameterizedTest
