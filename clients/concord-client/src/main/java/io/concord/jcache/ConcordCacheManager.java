@@ -193,7 +193,15 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         return GroupedChanges.evictTag(tag, () -> deleteTagged(tag));
     }
 
+    /** Until local values are dropped, a shared entry can be built from them again. A second eviction removes it. */
     private CompletionStage<Long> deleteTagged(String tag) {
+        var first = deleteTaggedOnce(tag);
+        return subscriber.hasCaches()
+                ? first.thenCompose(count -> deleteTaggedOnce(tag).thenApply(rebuilt -> count))
+                : first;
+    }
+
+    private CompletionStage<Long> deleteTaggedOnce(String tag) {
         requireOpen();
         return removals()
                 .evict(new Tag(tag))

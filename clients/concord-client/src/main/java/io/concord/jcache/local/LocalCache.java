@@ -97,7 +97,12 @@ public final class LocalCache implements NearCacheStatistics {
         return rawSeen;
     }
 
-    /** Returns a stamp that is no older than any applied invalidation. */
+    /** Call this after all caches have applied an answer, because a load can read their values. */
+    void advanceStamp(LongUnaryOperator convert) {
+        stamp = Math.max(stamp, convert.applyAsLong(rawSeen));
+    }
+
+    /** Returns the stamp for a load that begins now. The connection's stamp can be ahead of the values that the load reads. */
     long stamp() {
         return stamp;
     }
@@ -112,7 +117,6 @@ public final class LocalCache implements NearCacheStatistics {
         if (answer.stamp() <= rawSeen || own.isClosed()) {
             return;
         }
-        stamp = Math.max(stamp, convert.applyAsLong(answer.stamp()));
         if (own.all() > rawSeen) {
             allInvalidated = convert.applyAsLong(own.all());
             values.invalidateAll(allInvalidated);
@@ -123,9 +127,14 @@ public final class LocalCache implements NearCacheStatistics {
             newest = Math.max(newest, slot.stamp());
         }
         invalidate(ANY_KEY, newest, convert);
-        invalidate(ANY_TAG, answer.tags().all(), convert);
-        answer.tags().slots().forEach(slot -> invalidate(slot.fingerprint(), slot.stamp(), convert));
+        applyTags(answer.tags(), convert);
         rawSeen = answer.stamp();
+    }
+
+    /** Applies evictions of tags in all caches. They can be from the answer for another cache, whose loads read this one. */
+    void applyTags(Invalidated tags, LongUnaryOperator convert) {
+        invalidate(ANY_TAG, tags.all(), convert);
+        tags.slots().forEach(slot -> invalidate(slot.fingerprint(), slot.stamp(), convert));
     }
 
     /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */

@@ -168,7 +168,7 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public long stamp() {
-        return Math.max(shared.stamp(), cache.stamp());
+        return isLocal() ? cache.stamp() : shared.stamp();
     }
 
     @Override

@@ -130,6 +130,10 @@ public final class Subscriber implements AutoCloseable {
         });
     }
 
+    public synchronized boolean hasCaches() {
+        return !open.isEmpty();
+    }
+
     /** Drops the values of all caches. */
     public synchronized void dropValues() {
         open.forEach(LocalCache::dropAll);

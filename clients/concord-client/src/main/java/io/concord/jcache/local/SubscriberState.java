@@ -155,6 +155,8 @@ final class SubscriberState {
             sent.caches().get(i).apply(answer, own, clientStamp);
             hasNews |= !own.isEmpty() && !own.isClosed();
         }
+        caches.forEach(cache -> cache.applyTags(answer.tags(), clientStamp));
+        sent.caches().forEach(cache -> cache.advanceStamp(clientStamp));
         return hasNews;
     }
 

@@ -154,14 +154,15 @@ final class SharedLoads {
             return !outdated && load.ageNanos() < LOCAL_WAIT_NANOS;
         }
 
-        /** Offline, a stored value proves nothing: a local cache may have missed its invalidation. */
+        /** A local cache can store a value before it learns of the invalidation, so storing proves nothing there. */
         private CompletionStage<Object> join(Load load, Turn turn) {
             var unchanged = store.stamp() == load.stamp && turn != Turn.OFFLINE;
+            var unproven = turn == Turn.OFFLINE || turn == Turn.MINE_HERE;
             return endOf(load.result, LOCAL_WAIT_NANOS - load.ageNanos())
                     .thenCompose(ended -> !ended
                             ? ask()
                             : load.result.thenCompose(result -> unchanged
-                                            || beganAt < (turn == Turn.OFFLINE ? load.beganAt : result.currentAt())
+                                            || beganAt < (unproven ? load.beganAt : result.currentAt())
                                             || !state.has(Safeguard.SHARE_ONLY_CURRENT)
                                     ? CompletableFuture.completedFuture(result.value())
                                     : ask()));
