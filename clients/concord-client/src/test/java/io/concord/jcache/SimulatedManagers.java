@@ -1,0 +1,40 @@
+package io.concord.jcache;
+
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.codec.Codecs;
+import io.concord.jcache.codec.SerialSettings;
+import io.concord.jcache.local.Subscriber;
+import io.concord.settings.ClientSettings;
+import io.concord.transport.StoreConnection;
+import io.concord.transport.Timer;
+import java.net.URI;
+import java.util.Properties;
+import java.util.concurrent.Executor;
+
+/** Creates real cache managers that have neither threads nor sockets. */
+public final class SimulatedManagers {
+    private final ManagerKey key =
+            new ManagerKey(URI.create("concord://simulated:9080"), SimulatedManagers.class.getClassLoader());
+    private final ClientSettings settings = ClientSettings.read(key.uri(), new Properties(), key.classLoader());
+    private final Codecs codecs = new Codecs(
+            key.classLoader(), SerialSettings.defaults(), settings.values().compressFromBytes());
+
+    public ConcordCaches create(StoreConnection connection, Timer timer, Subscriber subscriber) {
+        var environment = new ManagerEnvironment(
+                connection,
+                settings.transport().timeout(),
+                true,
+                codecs,
+                settings.near(),
+                settings.ttls(),
+                settings.caches());
+        Executor steps = step -> timer.after(0, step);
+        return new ConcordCacheManager(
+                new ConcordCachingProvider(),
+                key,
+                new Properties(),
+                environment,
+                new ManagerThreads(steps, steps, timer, () -> {}),
+                subscriber);
+    }
+}

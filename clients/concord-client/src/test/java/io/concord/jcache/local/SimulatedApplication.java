@@ -1,0 +1,196 @@
+package io.concord.jcache.local;
+
+import io.concord.core.operation.DataOperation;
+import io.concord.jcache.SimulatedManagers;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.Values;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import javax.cache.configuration.MutableConfiguration;
+
+/** Instances with real cache managers that cache the versions of a few rows. Records each call that returns an old version. */
+final class SimulatedApplication {
+    static final List<String> CACHES = List.of("prices", "pages");
+    private static final SimulatedManagers MANAGERS = new SimulatedManagers();
+
+    final List<Row> rows = List.of(new Row("prices", "tea"), new Row("prices", "rice"), new Row("pages", "tea"));
+    final List<String> oldValues = new ArrayList<>();
+    final SimulatedMembers members;
+    long hits;
+
+    private final World world;
+
+    /** A row of the database. Its key is also the tag of its cached values. */
+    static final class Row {
+        private final String cache;
+        private final String key;
+        private long version;
+
+        /** The version of the newest change that has returned. */
+        private long floor;
+
+        /** The version of a put that is not in the log yet, or 0. Puts must reach the cache in the order of the database. */
+        private long lockedBy;
+
+        Row(String cache, String key) {
+            this.cache = cache;
+            this.key = key;
+        }
+    }
+
+    enum Change {
+        EVICT,
+        PUT,
+        FILL_OR_EVICT,
+        CLEAR,
+        EVICT_TAG
+    }
+
+    private record Load(long stamp, CompletableFuture<Object> value) {}
+
+    private record Policy(Values values) implements ResultPolicy {
+        @Override
+        public Optional<ResultMode> mode() {
+            return Optional.of(new ResultMode(values, OnUnavailable.MISS));
+        }
+
+        @Override
+        public Set<String> tags(Object key, Object value) {
+            return Set.of(key.toString());
+        }
+
+        @Override
+        public boolean isMiss(Throwable failure) {
+            return true;
+        }
+
+        @Override
+        public void notStored(Throwable failure) {}
+    }
+
+    SimulatedApplication(World world) {
+        this.world = world;
+        this.members = new SimulatedMembers(world);
+        members.onCommit = operation -> {
+            if (operation instanceof DataOperation.Invalidate put && put.tags().isEmpty()) {
+                rows.stream()
+                        .filter(row -> put.at().namespace().name().equals(row.cache)
+                                && put.at().key().text().endsWith(row.key))
+                        .forEach(row -> row.lockedBy = 0);
+            }
+        };
+    }
+
+    final class Instance {
+        final SimulatedConnection connection = new SimulatedConnection(world, members);
+        private final ConcordCaches manager;
+        private final Values values;
+        private final Map<String, CachedResults> open = new HashMap<>();
+        private final Map<Row, Load> lastLoads = new HashMap<>();
+
+        Instance(Values values, Set<SubscriberSafeguard> safeguards) {
+            this.values = values;
+            this.manager = MANAGERS.create(connection, connection, new Subscriber(connection, connection, safeguards));
+        }
+
+        private CachedResults results(Row row) {
+            return open.computeIfAbsent(
+                    row.cache,
+                    name -> ((ConcordCache<?, ?>) manager.createCache(name, new MutableConfiguration<>()))
+                            .results(new Policy(values)));
+        }
+
+        /** The next call opens the cache again. */
+        void close(String cache) {
+            if (!connection.isPaused() && open.remove(cache) != null) {
+                manager.getCache(cache).close();
+            }
+        }
+
+        void call(Row row) {
+            if (connection.isPaused()) {
+                return;
+            }
+            long floor = row.floor;
+            var call = world.random.nextBoolean() ? get(row, results(row)) : getSynchronized(row, results(row));
+            hits += call.thenAccept(version -> {
+                                if ((Long) version < floor) {
+                                    oldValues.add(row.cache + "/" + row.key + " is " + version + ", not " + floor
+                                            + ", at " + world.now + " ms");
+                                }
+                            })
+                            .toCompletableFuture()
+                            .isDone()
+                    ? 1
+                    : 0;
+        }
+
+        private CompletionStage<Object> get(Row row, CachedResults results) {
+            return results.getAsync(row.key).thenCompose(found -> {
+                long stamp = results.stamp();
+                return found != null
+                        ? CompletableFuture.completedFuture(found)
+                        : load(row, stamp)
+                                .thenCompose(value -> results.fill(
+                                                row.key,
+                                                value,
+                                                world.has(Bug.STAMP_AFTER_LOAD) ? results.stamp() : stamp)
+                                        .thenApply(filled -> value));
+            });
+        }
+
+        private CompletionStage<Object> getSynchronized(Row row, CachedResults results) {
+            var other = lastLoads.get(row);
+            if (other != null
+                    && !other.value().isDone()
+                    && world.has(other.stamp() == results.stamp() ? Bug.JOIN_WITHOUT_LEASE : Bug.JOIN_OVERTAKEN_LOAD)) {
+                return other.value();
+            }
+            return results.getAsync(row.key, () -> load(row, results.stamp()), step -> connection.later(0, step));
+        }
+
+        private CompletionStage<Object> load(Row row, long stamp) {
+            long version = row.version;
+            var value = new CompletableFuture<Object>();
+            lastLoads.put(row, new Load(stamp, value));
+            connection.later(
+                    world.random.nextInt(world.random.nextDouble() < 2 * world.trouble ? 4_000 : 30),
+                    () -> value.complete(version));
+            return value;
+        }
+
+        /** Completes with the time that the change has taken; at once if it cannot begin. */
+        CompletionStage<Long> change(Row row, Change change) {
+            if (connection.isPaused() || row.lockedBy != 0) {
+                return CompletableFuture.completedFuture(0L);
+            }
+            long began = world.now;
+            long version = ++row.version;
+            var results = results(row);
+            row.lockedBy = change == Change.PUT && values == Values.LOCAL ? version : 0;
+            CompletionStage<?> sent = switch (change) {
+                case EVICT -> results.evict(row.key);
+                case PUT -> results.put(row.key, version, Set.of());
+                case FILL_OR_EVICT -> results.fillOrEvict(row.key, version, results.stamp());
+                case CLEAR -> results.clear();
+                case EVICT_TAG -> manager.evictTagAsync(row.key);
+            };
+            return sent.whenComplete((done, failure) -> row.lockedBy = row.lockedBy == version ? 0 : row.lockedBy)
+                    .thenApply(done -> {
+                        row.floor = Math.max(row.floor, version);
+                        return world.now - began;
+                    });
+        }
+    }
+}
