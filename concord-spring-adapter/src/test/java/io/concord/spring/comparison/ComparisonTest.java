@@ -87,7 +87,7 @@ class ComparisonTest {
                                         == expected.uncached().get(i).failed())
                         .filter(i -> !isDelayed(mode, actual.get(i)))
                         .boxed()
-                        .flatMap(i -> Stream.ofNullable(difference(expected, actual, i))
+                        .flatMap(i -> Stream.ofNullable(difference(mode, expected, actual, i))
                                 .map(what -> report(what, expected, actual, i)))
                         .findFirst()
                         .ifPresent(differences::add);
@@ -100,7 +100,7 @@ class ComparisonTest {
                 .isEmpty();
     }
 
-    private static @Nullable String difference(Expected expected, List<Seen> all, int index) {
+    private static @Nullable String difference(Mode mode, Expected expected, List<Seen> all, int index) {
         var actual = all.get(index);
         var uncached = expected.uncached().get(index);
         var caffeine = expected.caffeine().get(index);
@@ -112,7 +112,7 @@ class ComparisonTest {
         if (actual.thread().equals(Run.HIT)) {
             return null;
         }
-        if (!mayChangeThreads(actual)) {
+        if (mode.isLocal() || !mayChangeThreads(actual)) {
             if (!actual.thread().equals(uncached.thread())) {
                 return "another thread";
             }
@@ -120,8 +120,9 @@ class ComparisonTest {
                 return "another way to fail";
             }
         }
-        boolean storable = !expected.program().unusualValues()
-                && !expected.program().argument().isUnusual();
+        boolean storable = mode.isLocal()
+                || (!expected.program().unusualValues()
+                        && !expected.program().argument().isUnusual());
         boolean hit =
                 caffeine.thread().equals(Run.HIT) && caffeine.result().equals(actual.result()) && !actual.failed();
         return storable && hit && index > 0 && repeats(actual, all.get(index - 1)) ? "no hit" : null;

@@ -13,7 +13,9 @@ enum Mode {
     VALIDATED("near-cache=validated compress-from-bytes=64"),
     BOUNDED("near-cache=bounded", Trait.ONE_CLIENT),
     COHERENT("near-cache=coherent"),
-    SHARED("near-cache=coherent caches.prices.share-values=true", Trait.SHARES_VALUES);
+    SHARED("near-cache=coherent caches.prices.share-values=true", Trait.SHARES_VALUES),
+    LOCAL("values=local", Trait.SHARES_VALUES),
+    LOCAL_TRANSACTION_AWARE("values=local", Trait.SHARES_VALUES, Trait.DELAYS_CHANGES);
 
     enum Trait {
         /** Other clients may see old values. */
@@ -30,6 +32,10 @@ enum Mode {
     Mode(String settings, Trait... traits) {
         this.settings = settings;
         this.traits = Set.of(traits);
+    }
+
+    boolean isLocal() {
+        return settings.contains("values=local");
     }
 
     boolean sharesValues() {

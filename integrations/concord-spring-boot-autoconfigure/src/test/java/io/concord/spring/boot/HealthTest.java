@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import javax.cache.CacheManager;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
@@ -20,6 +22,32 @@ class HealthTest {
     /** No server listens on port 1. */
     private static final ApplicationContextRunner NOBODY =
             Applications.withCaching().withPropertyValues("concord.client.endpoints=concord+http://127.0.0.1:1/");
+
+    @ParameterizedTest
+    @CsvSource({
+        "defaults.max-entries=5, UP",
+        "caches.books.on-unavailable=stale, UP",
+        "caches.books.on-unavailable=fail, DOWN",
+        "caches.books.values=shared, DOWN"
+    })
+    @SuppressWarnings("try")
+    void local_values_stay_up_in_an_outage_unless_a_cache_needs_the_cluster(String setting, String status) {
+        try (var store = EmbeddedConcord.start();
+                var outage = store.makeUnavailable()) {
+            Applications.withCaching()
+                    .withPropertyValues(
+                            "concord.client.endpoints=" + store.address(),
+                            "concord.client.timeout-millis=100",
+                            "concord.cache.defaults.values=local",
+                            "concord.cache." + setting)
+                    .run(context -> {
+                        var health = health(context);
+
+                        assertThat(status(health)).isEqualTo(status);
+                        assertThat(error(health)).isNotEmpty();
+                    });
+        }
+    }
 
     @Test
     void a_cluster_that_answers_is_reported_as_up() {

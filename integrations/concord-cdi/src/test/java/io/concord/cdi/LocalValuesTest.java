@@ -1,0 +1,57 @@
+package io.concord.cdi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.enterprise.context.Dependent;
+import java.util.List;
+import java.util.Map;
+import javax.cache.annotation.CacheKey;
+import javax.cache.annotation.CacheRemove;
+import javax.cache.annotation.CacheResult;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LocalValuesTest {
+    @Dependent
+    static class Rules {
+        @CacheResult(cacheName = "rules")
+        Object get(@CacheKey Object key, Object row) {
+            return row;
+        }
+
+        @CacheRemove(cacheName = "rules")
+        void evict(Object key) {}
+    }
+
+    @Test
+    void a_hit_is_the_same_object_until_another_instance_evicts_it() {
+        var local = Map.of("concord.client.values", "local");
+        try (var one = Applications.start(local, Rules.class);
+                var two = Applications.start(local, Rules.class)) {
+            var rules = one.select(Rules.class).get();
+            for (var key : List.of(7, new int[] {7}, new Object())) {
+                var row = rules.get(key, new Object());
+                assertThat(rules.get(key, "new")).isSameAs(row);
+
+                two.select(Rules.class).get().evict(key);
+                assertThat(rules.get(key, "new")).isEqualTo("new");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"values, local", "on-unavailable, miss"})
+    @SuppressWarnings("try")
+    void methods_run_in_an_outage(String setting, String value) {
+        var settings = Map.of("concord.client." + setting, value, "concord.client.timeout-millis", "100");
+        try (var outage = Applications.STORE.makeUnavailable();
+                var application = Applications.start(settings, Rules.class)) {
+            var rules = application.select(Rules.class).get();
+
+            rules.evict(7);
+
+            assertThat(List.of(rules.get(7, "first"), rules.get(7, "second"))).containsExactly("first", "second");
+        }
+    }
+}
