@@ -105,20 +105,25 @@ final class Retrievals {
                 .whenCompleteAsync((stored, failure) -> {}, result.withContext(continuations));
     }
 
-    /** Runs the method here, but does not wait for the load of another caller. If that load is outdated, the method runs on the pool. */
+    /** Runs the method here, but does not wait for the load of another caller. If a tag outdates that load, the pool runs it. */
     private CompletionStage<Object> loadLocally(
             @Nullable MethodCall call, Object key, Supplier<CompletionStage<Object>> loader) {
-        var ready = results.whenReady().toCompletableFuture();
-        if (!ready.isDone() && AsynchronousResult.isOnNonBlockingThread()) {
+        var mayWait = !AsynchronousResult.isOnNonBlockingThread();
+        if (!mayWait && !results.whenReady().toCompletableFuture().isDone()) {
             return loader.get();
         }
-        ready.join();
         Executor context = call == null ? Runnable::run : call.asynchronous().withContext(Runnable::run);
         var thread = new WaitingThread(continuations);
         var loaded = results.getAsync(
                 key, () -> CompletableFuture.supplyAsync(loader, context).thenCompose(stage -> stage), thread);
-        thread.runQueued();
-        return loaded;
+        // The first step ends a hit, runs the method, or joins another load.
+        var ended = loaded.whenCompleteAsync((stored, failure) -> {}, thread);
+        if (mayWait) {
+            thread.runFirst();
+        } else {
+            thread.runQueued();
+        }
+        return ended;
     }
 
     /** Waits for the cluster and for the loads of other callers, but not for the method's own future. */

@@ -40,6 +40,12 @@ final class WaitingThread implements Executor {
         }
     }
 
+    /** Waits for the first step, and runs it and those that follow at once. */
+    void runFirst() {
+        next().run();
+        runQueued();
+    }
+
     /** Runs the steps that are due now, and waits for no others. */
     void runQueued() {
         for (var step = steps.poll(); step != null; step = steps.poll()) {

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.NearCacheStatistics;
-import io.concord.jcache.api.UnavailableException;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.Values;
 import io.concord.jcache.setup.SetupResolver;
 import java.time.Duration;
@@ -26,6 +26,7 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -115,6 +116,18 @@ class LocalValuesTest {
     }
 
     @Test
+    void a_put_is_a_hit_as_the_first_call_and_after_a_commit() {
+        var rules = start(LOCAL);
+
+        firstCache().put(7, "put");
+        assertThat(rules.get(7, "loaded")).isEqualTo("put");
+
+        new TransactionTemplate(new NoResources())
+                .executeWithoutResult(status -> firstCache().put(7, "committed"));
+        assertThat(rules.get(7, "loaded")).isEqualTo("committed");
+    }
+
+    @Test
     void evictions_and_tags_pass_between_local_and_shared_instances() {
         var shared = start(LOCAL.withValues(Values.SHARED));
         var local = start(LOCAL);
@@ -152,9 +165,10 @@ class LocalValuesTest {
 
     @Test
     void callers_share_a_pending_future_until_its_key_is_evicted() {
-        var rules = start(LOCAL);
+        var rules = start(LOCAL.withTags());
         var query = new CompletableFuture<Object>();
         var first = rules.once(7, () -> query);
+        rules.evict(8);
         var joined = rules.once(7, LocalValuesTest::thread);
 
         start(LOCAL).evict(7);
@@ -188,6 +202,9 @@ class LocalValuesTest {
             rules = start(LOCAL, 500);
             assertThat(firstManager().worksWithoutCluster()).isTrue();
             assertThat(List.of(rules.get(7, "first"), rules.get(7, "second"))).containsExactly("first", "second");
+            var pending = rules.once(9, CompletableFuture::new);
+            assertThat(rules.once(9, LocalValuesTest::thread)).isCompletedWithValue(Thread.currentThread());
+            assertThat(pending).isNotDone();
             rules.evict(7);
         }
         awaitCached(rules, 7);
@@ -206,7 +223,7 @@ class LocalValuesTest {
         try (var outage = store.makeUnavailable()) {
             var rules = start(LOCAL.withOnUnavailable(Fallback.FAIL), 100);
 
-            assertThatThrownBy(() -> rules.get(7, "row")).isInstanceOf(UnavailableException.class);
+            assertThatThrownBy(() -> rules.get(7, "row")).matches(Outage::isUnavailable);
             assertThat(firstManager().worksWithoutCluster()).isFalse();
         }
     }

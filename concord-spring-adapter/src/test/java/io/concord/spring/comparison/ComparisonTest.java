@@ -125,7 +125,11 @@ class ComparisonTest {
                         && !expected.program().argument().isUnusual());
         boolean hit =
                 caffeine.thread().equals(Run.HIT) && caffeine.result().equals(actual.result()) && !actual.failed();
-        return storable && hit && index > 0 && repeats(actual, all.get(index - 1)) ? "no hit" : null;
+        // Only a put can have cached this result, and a local put does not reach the other instance.
+        boolean ofPut = mode.isLocal()
+                && actual.call().method().caching() == Signature.Caching.READ_UNLESS
+                && actual.result().matches("(Optional )?null");
+        return storable && hit && !ofPut && index > 0 && repeats(actual, all.get(index - 1)) ? "no hit" : null;
     }
 
     private static boolean isDelayed(Mode mode, Seen seen) {

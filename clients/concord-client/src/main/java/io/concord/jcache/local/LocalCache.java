@@ -80,6 +80,10 @@ public final class LocalCache implements NearCacheStatistics {
         return newest <= entry.stamp();
     }
 
+    boolean isInvalidatedSince(int fingerprint, long since) {
+        return Math.max(allInvalidated, invalidated.get(bucket(fingerprint))) > since;
+    }
+
     private static int bucket(int fingerprint) {
         return fingerprint & (BUCKETS - 1);
     }

@@ -4,6 +4,7 @@ import io.concord.core.model.Tags;
 import io.concord.core.operation.DataOutcome.Stamped;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.jcache.operation.Caller;
+import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore.Confirmation;
 import io.concord.jcache.result.ResultStore.Filled;
@@ -56,6 +57,17 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     @Override
     public boolean isInMemory() {
         return value() != null;
+    }
+
+    @Override
+    public boolean isInvalidatedSince(long stamp) {
+        return entries.cache.isInvalidatedSince(
+                named.isExact() ? named.name().fingerprint() : LocalCache.ANY_KEY, stamp);
+    }
+
+    @Override
+    public boolean loadsAtOnce() {
+        return !(caller instanceof CallerThread);
     }
 
     @Override

@@ -107,6 +107,14 @@ public final class ResultState {
         });
     }
 
+    boolean hasTags(Slot slot, Object value) {
+        try {
+            return !policy.tags(slot.key(), value).isEmpty();
+        } catch (RuntimeException reportedByTheFill) {
+            return true;
+        }
+    }
+
     private Look offline(Slot slot) {
         return new Look(store.servesStale() ? slot.stale() : null, Turn.OFFLINE);
     }

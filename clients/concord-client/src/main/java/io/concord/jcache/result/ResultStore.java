@@ -57,6 +57,16 @@ public interface ResultStore {
             return false;
         }
 
+        /** Returns whether a local cache has applied an invalidation of this key after the stamp. Tags do not count. */
+        default boolean isInvalidatedSince(long stamp) {
+            return false;
+        }
+
+        /** Returns whether the loader must run before the call returns, because the caller's thread does not wait. */
+        default boolean loadsAtOnce() {
+            return false;
+        }
+
         /** Returns a value that may be old, and counts that. Only if the store {@link #servesStale}. */
         default @Nullable Object stale() {
             return null;

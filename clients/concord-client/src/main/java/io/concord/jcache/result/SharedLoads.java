@@ -147,11 +147,13 @@ final class SharedLoads {
 
         /** If the cluster gives away the claim of a young load, the key has changed, and that load's value is old. */
         private boolean isWorthWaiting(Load load, Turn turn) {
-            var outdated = turn == Turn.MINE
-                    && load.ageNanos() < CLAIM_NANOS
-                    && load.stamp < store.stamp()
-                    && load.beganAt <= beganAt;
-            return !outdated && load.ageNanos() < LOCAL_WAIT_NANOS;
+            var outdated = switch (turn) {
+                case MINE -> load.ageNanos() < CLAIM_NANOS && load.stamp < store.stamp();
+                case MINE_HERE -> slot.isInvalidatedSince(load.stamp) && state.has(Safeguard.SHARE_ONLY_CURRENT);
+                case OFFLINE -> slot.loadsAtOnce() && !store.servesStale();
+                default -> false;
+            };
+            return !(outdated && load.beganAt <= beganAt) && load.ageNanos() < LOCAL_WAIT_NANOS;
         }
 
         /** A local cache can store a value before it learns of the invalidation, so storing proves nothing there. */
@@ -162,6 +164,8 @@ final class SharedLoads {
                     .thenCompose(ended -> !ended
                             ? ask()
                             : load.result.thenCompose(result -> unchanged
+                                            // The key was valid when this call joined. Only the value tells its tags.
+                                            || (turn == Turn.MINE_HERE && !state.hasTags(slot, result.value()))
                                             || beganAt < (unproven ? load.beganAt : result.currentAt())
                                             || !state.has(Safeguard.SHARE_ONLY_CURRENT)
                                     ? CompletableFuture.completedFuture(result.value())
