@@ -2,6 +2,7 @@ package io.concord.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.UnsupportedKeyException;
@@ -43,7 +44,7 @@ class UnsupportedKeysTest {
                 .isEqualTo("second");
         assertThat(cache.evictIfPresent(key)).isFalse();
         cache.evict(key);
-        assertThat(cache.getUnsupportedKeys()).isEqualTo(7);
+        await().until(cache::getUnsupportedKeys, count -> count == 7);
         assertThat(cache.getNativeCache()).hasSize(1);
     }
 
