@@ -20,7 +20,7 @@ class CachedMethodsIT {
                         new VersionClients(Host.of(cluster), RowsApplication.class, "cached-methods-calls")) {
             database.execute(RowsApplication.SCHEMA);
             cluster.startAllAndAwaitReady(Clusters.START_TIMEOUT);
-            for (int number = 0; number < RowsApplication.INSTANCES; number++) {
+            for (int number = 0; number < RowsApplication.WRITERS; number++) {
                 applications.start(number, database.url(), Integer.toString(number));
             }
 

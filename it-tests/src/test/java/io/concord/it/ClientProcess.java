@@ -41,11 +41,15 @@ final class ClientProcess implements AutoCloseable {
      * @param arguments of the main class, which prints its steps and ends with its input
      */
     static ClientProcess start(Host host, Class<?> main, Path steps, String... arguments) throws IOException {
+        return start(host, OtherJvm.command(OtherJvm.CLASS_PATH, main, arguments), steps);
+    }
+
+    static ClientProcess start(Host host, List<String> command, Path steps) throws IOException {
         var proxies = new ArrayList<LossyProxy>();
         for (var endpoint : host.endpoints()) {
             proxies.add(LossyProxy.open(endpoint.getPort(), LOSE_ONE_IN, steps.hashCode()));
         }
-        var builder = new ProcessBuilder(OtherJvm.command(OtherJvm.CLASS_PATH, main, arguments))
+        var builder = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .redirectOutput(steps.toFile());
         var endpoints = proxies.stream()

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.it.versions.CoherentReader;
 import io.concord.it.versions.Loops;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,9 +15,6 @@ class CoherentHistoryIT {
     private static final int CLIENTS = 3;
     private static final int HITS_MIN = 1_000_000;
     private static final int HITS_BEFORE_FAULT = 5_000;
-
-    /** Longer than the first rest of a late client. */
-    private static final Duration REST_MAX = Duration.ofSeconds(15);
 
     @Test
     void a_million_local_hits_are_linearizable_while_clients_and_members_fail() throws Exception {
@@ -34,7 +30,7 @@ class CoherentHistoryIT {
                 disturbClients(clients);
                 disturbMembers(chaos, clients);
                 for (int number = 0; number < CLIENTS; number++) {
-                    awaitHits(clients, number);
+                    clients.awaitHits(number, HITS_BEFORE_FAULT);
                 }
                 clients.awaitUntil("a million hits", () -> clients.hits() >= HITS_MIN);
             }
@@ -66,17 +62,17 @@ class CoherentHistoryIT {
     }
 
     private static void disturbClients(VersionClients clients) throws IOException {
-        awaitHits(clients, 0);
+        clients.awaitHits(0, HITS_BEFORE_FAULT);
         clients.process(0).pause();
         awaitWrites(clients);
         clients.process(0).resume();
 
-        awaitHits(clients, 1);
+        clients.awaitHits(1, HITS_BEFORE_FAULT);
         clients.process(1).cutOff();
         awaitWrites(clients);
         clients.process(1).reconnect();
 
-        awaitHits(clients, 2);
+        clients.awaitHits(2, HITS_BEFORE_FAULT);
         // Kills the running process.
         clients.start(2);
         awaitWrites(clients);
@@ -86,7 +82,7 @@ class CoherentHistoryIT {
         int number = 0;
         for (var fault : List.of(Fault.LEADER_PAUSED, Fault.LEADER_CUT_OFF, Fault.LEADER_KILLED)) {
             chaos.heal(Clusters.START_TIMEOUT);
-            awaitHits(clients, number++);
+            clients.awaitHits(number++, HITS_BEFORE_FAULT);
             fault.strike(chaos, chaos.leader());
             awaitWrites(clients);
         }
@@ -95,17 +91,5 @@ class CoherentHistoryIT {
     /** Lets a fault last until each copy from before it is old. */
     private static void awaitWrites(VersionClients clients) throws IOException {
         clients.awaitWrites(CoherentReader.KEYS, 3);
-    }
-
-    /** Waits until a client has loans. Replaces one that rests for long: after several faults, that can take minutes. */
-    private static void awaitHits(VersionClients clients, int number) throws IOException {
-        long goal = clients.hits(number) + HITS_BEFORE_FAULT;
-        long since = System.nanoTime();
-        clients.awaitUntil(
-                "hits", () -> clients.hits(number) >= goal || System.nanoTime() - since > REST_MAX.toNanos());
-        if (clients.hits(number) < goal) {
-            clients.start(number);
-            clients.awaitUntil("hits of a new client", () -> clients.hits(number) >= HITS_BEFORE_FAULT);
-        }
     }
 }

@@ -2,17 +2,23 @@ package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The code of a release in a server definition: the WAR, and the two jars that Open Liberty itself loads. */
 record ServerRelease(Path war, Path classes, Path core) {
     private static final String VERSION = "0.1.0-SNAPSHOT";
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
+
+    /** The newest release. Its client and its adapter for Spring are built, too. */
+    static final String LAST = "fcd284b2";
 
     /** Returns the release that this build has installed. */
     static ServerRelease current() {
@@ -21,25 +27,46 @@ record ServerRelease(Path war, Path classes, Path core) {
 
     /** Builds a commit of the git history below {@code target}, unless an earlier run has done so. */
     static ServerRelease built(String commit) throws IOException {
+        var home = build(commit);
+        var engine = Files.exists(home.resolve("engine")) ? home.resolve("engine") : home;
+        return new ServerRelease(
+                home.resolve("concord-server-war/target/concord-server.war"),
+                home.resolve("concord-server-war/target/concord-server-classes.jar"),
+                engine.resolve("concord-core/target/concord-core-" + VERSION + ".jar"));
+    }
+
+    /** Returns the class path of the tests, with the client and the adapter of the {@link #LAST} release as its only Concord jars. */
+    static String lastClientClassPath() throws IOException {
+        var home = build(LAST);
+        var own = Stream.of(
+                Path.of("target", "test-classes").toAbsolutePath(),
+                home.resolve("clients/concord-client/target/concord-client-" + VERSION + ".jar"),
+                home.resolve("concord-spring-adapter/target/concord-spring-adapter-" + VERSION + ".jar"));
+        var libraries = Stream.of(OtherJvm.CLASS_PATH.split(File.pathSeparator, -1))
+                .map(Path::of)
+                .filter(entry ->
+                        Files.isRegularFile(entry) && !entry.toFile().getName().startsWith("concord-"));
+        return Stream.concat(own, libraries).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static Path build(String commit) throws IOException {
         var home = Path.of("target", "releases", commit).toAbsolutePath();
         var done = home.resolve("built");
         if (!Files.exists(done)) {
             Clusters.delete(home);
             Files.createDirectories(home);
+            var parts =
+                    commit.equals(LAST) ? "concord-server-war,concord-spring-adapter -Pquick" : "concord-server-war";
             var line = ("cd '%s' && git -C '%s' archive -o \"$PWD/sources.tar\" %s && tar -xf sources.tar"
-                            + " && exec ./mvnw -q -pl concord-server-war -am package -Dmaven.test.skip -Djacoco.skip")
-                    .formatted(home, Clusters.projectHome(), commit);
+                            + " && exec ./mvnw -q -pl %s -am package -Dmaven.test.skip -Djacoco.skip")
+                    .formatted(home, Clusters.projectHome(), commit, parts);
             var build = new Shell(Map.of()).start(line).await(BUILD_TIMEOUT);
             assertThat(build.exitCode())
                     .as("the build of %s, which needs the git history: %s", commit, build)
                     .isZero();
             Files.createFile(done);
         }
-        var engine = Files.exists(home.resolve("engine")) ? home.resolve("engine") : home;
-        return new ServerRelease(
-                home.resolve("concord-server-war/target/concord-server.war"),
-                home.resolve("concord-server-war/target/concord-server-classes.jar"),
-                engine.resolve("concord-core/target/concord-core-" + VERSION + ".jar"));
+        return home;
     }
 
     /** Replaces the release in a user directory of Open Liberty. Its server must be stopped. */

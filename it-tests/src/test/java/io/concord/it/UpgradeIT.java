@@ -10,6 +10,7 @@ import io.concord.cli.dev.layout.FreePorts;
 import io.concord.client.Concord;
 import io.concord.core.format.FormatVersions;
 import io.concord.it.spring.CachedMethodLoad;
+import io.concord.it.versions.RowsApplication;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -145,30 +146,55 @@ class UpgradeIT {
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void caches_work_while_members_leave_the_release_of_level_3_and_go_back_to_it() throws Exception {
-        var last = ServerRelease.built("fcd284b2");
+        var last = ServerRelease.built(ServerRelease.LAST);
         start(last);
         Map<String, String> acknowledged;
-        try (var methods = new CachedMethodLoad(Host.of(cluster), 2, 100, Duration.ofMillis(50));
+        try (var database = new Postgres();
+                var rows = new VersionClients(Host.of(cluster), RowsApplication.class, "upgrade-calls");
+                var methods = new CachedMethodLoad(Host.of(cluster), 2, 100, Duration.ofMillis(50));
                 var writes = AckedWrites.start(cluster, LOAD, List.of("n1"))) {
-            methods.awaitMore();
+            database.execute(RowsApplication.SCHEMA);
+            rows.start(0, database.url(), "0", RowsApplication.LOCAL);
+            rows.startWith(ServerRelease.lastClientClassPath(), 1, database.url(), "1", RowsApplication.COHERENT);
+            awaitMore(methods, rows);
             restart("n1", ServerRelease.current(), true);
             restart("n2", ServerRelease.current(), true);
             if (Clusters.leader(cluster, ALL, TIMEOUT).equals("n3")) {
                 done("leader", "move");
             }
             assertThat(admin("n1").post("/v1/cluster/snapshot").statusCode()).isEqualTo(200);
-            methods.awaitMore();
+            awaitMore(methods, rows);
             restart("n1", last, true);
-            methods.awaitMore();
+            awaitMore(methods, rows);
             restart("n1", ServerRelease.current(), true);
             restart("n3", ServerRelease.current(), true);
+            assertThat(rows.hits(0)).as("local hits below level 4").isZero();
             finishUpgrade();
-            methods.awaitMore();
+            assertReleasedClientWorksBesideLocalCaches(rows, database);
+            awaitMore(methods, rows);
             methods.finish();
             acknowledged = writes.finish();
+            rows.finish();
+            assertThat(rows.history().staleReads()).isEmpty();
         }
 
         assertAllMembersHave(acknowledged);
+    }
+
+    private static void awaitMore(CachedMethodLoad methods, VersionClients rows) throws IOException {
+        methods.awaitMore();
+        rows.awaitWrites(RowsApplication.KEYS, 3);
+    }
+
+    /** The running instance begins to keep values. Evictions of the released client also wait for an instance that is cut off. */
+    private static void assertReleasedClientWorksBesideLocalCaches(VersionClients rows, Postgres database)
+            throws IOException {
+        rows.start(2, database.url(), "2", RowsApplication.LOCAL);
+        rows.awaitUntil("local hits", () -> rows.hits(0) > 1_000 && rows.hits(2) > 1_000);
+        rows.awaitWrites(RowsApplication.KEYS, 15);
+        rows.process(2).cutOff();
+        rows.awaitWrites(RowsApplication.KEYS, 3);
+        rows.process(2).reconnect();
     }
 
     /**

@@ -15,11 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Numbered client processes, and the history of their calls. It includes the calls of killed processes. */
 final class VersionClients implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /** Longer than the first rest of a late client. */
+    private static final Duration REST_MAX = Duration.ofSeconds(15);
 
     private final Host host;
     private final Class<?> main;
@@ -28,7 +32,7 @@ final class VersionClients implements AutoCloseable {
     private final Map<Integer, Running> running = new HashMap<>();
     private final List<VersionLog> logs = new ArrayList<>();
 
-    private record Running(ClientProcess process, VersionLog log) {}
+    private record Running(ClientProcess process, VersionLog log, List<String> command) {}
 
     VersionClients(Host host, Class<?> main, String directory) throws IOException {
         this.host = host;
@@ -38,12 +42,20 @@ final class VersionClients implements AutoCloseable {
 
     /** Starts a process, after killing an earlier one with this number. */
     void start(int number, String... arguments) throws IOException {
+        startWith(OtherJvm.CLASS_PATH, number, arguments);
+    }
+
+    void startWith(String classPath, int number, String... arguments) throws IOException {
+        run(number, OtherJvm.command(classPath, main, arguments));
+    }
+
+    private void run(int number, List<String> command) throws IOException {
         if (running.containsKey(number)) {
             process(number).close();
         }
         var file = files.resolve(logs.size() + ".txt");
         var log = new VersionLog(file);
-        running.put(number, new Running(ClientProcess.start(host, main, file, arguments), log));
+        running.put(number, new Running(ClientProcess.start(host, command, file), log, command));
         logs.add(log);
     }
 
@@ -65,11 +77,29 @@ final class VersionClients implements AutoCloseable {
 
     /** Waits until each of the first keys has been written that many more times. */
     void awaitWrites(int keys, int more) throws IOException {
+        awaitWrites(keys, key -> true, more);
+    }
+
+    void awaitWrites(int keys, IntPredicate awaited, int more) throws IOException {
         read();
         var before = IntStream.range(0, keys).mapToLong(history::writes).toArray();
         awaitUntil(
                 more + " writes of each key",
-                () -> IntStream.range(0, keys).allMatch(key -> history.writes(key) >= before[key] + more));
+                () -> IntStream.range(0, keys)
+                        .filter(awaited)
+                        .allMatch(key -> history.writes(key) >= before[key] + more));
+    }
+
+    /** Waits for more hits of a client. Replaces one that rests for long: after several faults, that can take minutes. */
+    void awaitHits(int number, int more) throws IOException {
+        read();
+        long before = hits(number);
+        long since = System.nanoTime();
+        awaitUntil("hits", () -> hits(number) >= before + more || System.nanoTime() - since > REST_MAX.toNanos());
+        if (hits(number) < before + more) {
+            run(number, Objects.requireNonNull(running.get(number)).command());
+            awaitUntil("hits of a new client", () -> hits(number) >= more);
+        }
     }
 
     /** Reads the output of the processes until a condition holds. */
