@@ -60,9 +60,12 @@ class MixedVersionTest {
             assertAllMembersServe("while-" + id);
             assertThat(level("n1")).isEqualTo(1);
         }
-        assertThat(refusal(() -> touch("n1", "too-early")).getMessage())
-                .isEqualTo("this request needs format level 2, but the cluster is at level 1. All members"
-                        + " support it: run 'concord upgrade finish'");
+        // Two followers can connect later than each of them to the leader.
+        await().atMost(NodeCluster.TIMEOUT)
+                .untilAsserted(() -> assertThat(
+                                refusal(() -> touch("n1", "too-early")).getMessage())
+                        .isEqualTo("this request needs format level 2, but the cluster is at level 1. All members"
+                                + " support it: run 'concord upgrade finish'"));
         finishUpgrade();
 
         for (var id : ALL) {
