@@ -32,6 +32,17 @@ test("keys are readable, one is evicted, and clearing keeps the cache", async ({
     expect(await store.text("l:42", "shop")).toBeDefined();
 });
 
+test("a cache without entries can be cleared, because instances may have values", async ({ page, store, logIn }) => {
+    await store.request("PUT", "/v1/namespaces", { query: { namespace: "prices" }, json: { evictable: true } });
+    await logIn(page, "#/caches?namespace=prices");
+
+    await button(page, "Clear").click();
+    await page.getByLabel("Type the name").fill("prices");
+    await confirm(page, "Clear");
+
+    await expect(page.getByText(/Removed .* from prices/)).toBeVisible();
+});
+
 test("an evictable cache shows its use, and is not called full", async ({ page, store, logIn }) => {
     const namespace = "rates";
     await store.request("PUT", "/v1/namespaces", { query: { namespace }, json: { maxEntries: 1, evictable: true } });

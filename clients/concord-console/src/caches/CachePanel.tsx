@@ -37,7 +37,7 @@ export function CachePanel({ namespace }: { namespace: string }) {
                 {cache && user.may("write", namespace, ALL_KEYS) && (
                     <button onClick={() => setLimiting(true)}>Set limits</button>
                 )}
-                {deletes && !!cache?.entries && (
+                {deletes && (!!cache?.entries || isCache) && (
                     <button class="danger" onClick={() => setClearing(true)}>
                         Clear
                     </button>
@@ -48,6 +48,11 @@ export function CachePanel({ namespace }: { namespace: string }) {
                     cache ? (
                         <>
                             <Figures {...cache} />
+                            {!!cache.subscribers && (
+                                <p class="muted padded">
+                                    Instances with local values: {cache.subscribers}. Those values are not shown here.
+                                </p>
+                            )}
                             <Concealed when={hasSecretKeys && cache.entries > 0} what="keys">
                                 <KeyList isCache={isCache} namespace={namespace} />
                             </Concealed>

@@ -20,7 +20,8 @@ export function ClearDialog({ cache, isCache, onClose }: Props & { cache: Schema
     const [typed, setTyped] = useState("");
     async function run(header: WriteHeaders) {
         const answer = await body(api.DELETE("/v1/kv", { params: { query: { namespace, ...ALL_KEYS }, header } }));
-        return `Removed ${entries((answer as Schemas["RangeDeleted"]).deleted)} from ${namespace}.`;
+        const local = cache.subscribers ? " and all local values" : "";
+        return `Removed ${entries((answer as Schemas["RangeDeleted"]).deleted)}${local} from ${namespace}.`;
     }
     return (
         <ChangeDialog
@@ -34,6 +35,7 @@ export function ClearDialog({ cache, isCache, onClose }: Props & { cache: Schema
             <p>
                 This removes <strong>{entries(cache.entries)}</strong> ({size(cache.bytes)}) from{" "}
                 <code>{visible(namespace)}</code> for all applications. The {noun} and its limits stay.
+                {!!cache.subscribers && " Each instance also drops its local values."}
             </p>
             {isCache && (
                 <Notice kind="warn">

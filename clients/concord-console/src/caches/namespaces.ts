@@ -36,6 +36,7 @@ export function useIsCache({
     entries,
     evictable,
     application,
+    subscribers,
 }: Partial<Schemas["Namespace"]> = {}): boolean {
     const { data } = useQuery({
         queryKey: ["first entries", namespace],
@@ -43,7 +44,7 @@ export function useIsCache({
         enabled: !!entries && !evictable,
         ...every(60_000),
     });
-    if (evictable) return true;
+    if (evictable || subscribers) return true;
     if (!entries || !data?.entries.length) return application !== undefined;
     return data.entries.every(
         ({ key, contentType }) => !!readableKey(key).type || contentType.startsWith("application/vnd.concord."),
