@@ -99,6 +99,8 @@
     <!-- The release that uses this version of Spring Framework. Only the modules for Spring Boot get it from Boot's BOM. -->
     <spring-data.version>4.1.2</spring-data.version>
     <kotlin.version>2.3.21</kotlin.version>
+    <kotlin-coroutines.version>1.10.2</kotlin-coroutines.version>
+    <context-propagation.version>1.1.3</context-propagation.version>
     <guava.version>33.7.2-jre</guava.version>
     <spring-boot.version>4.1.2</spring-boot.version>
     <!-- The oldest line that the modules support. Their tests run on it a second time. -->

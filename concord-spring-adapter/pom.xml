@@ -93,7 +93,7 @@
     <dependency>
       <groupId>org.jetbrains.kotlinx</groupId>
       <artifactId>kotlinx-coroutines-reactor</artifactId>
-      <version>1.10.2</version>
+      <version>${kotlin-coroutines.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -117,7 +117,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>context-propagation</artifactId>
-      <version>1.1.3</version>
+      <version>${context-propagation.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -169,6 +169,11 @@
                   <groupId>io.projectreactor</groupId>
                   <artifactId>reactor-core</artifactId>
                   <version>${reactor-3-7.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>io.micrometer</groupId>
+                  <artifactId>context-propagation</artifactId>
+                  <version>${context-propagation.version}</version>
                 </dependency>
               </additionalClasspathDependencies>
             </configuration>
