@@ -45,6 +45,13 @@ class TimeAndFaultsTest {
         return client;
     }
 
+    /** Repeats the put, because it is rightly indeterminate if its timeout ends while a retry is under way. */
+    private static void assertPutIsUnavailable(Concord concord) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThatExceptionOfType(UnavailableException.class)
+                        .isThrownBy(() -> concord.entries().put("a", "1")));
+    }
+
     @Test
     void an_entry_expires_when_its_time_is_over_and_not_before(Concord concord) {
         concord.entries().put("greeting", "hello", Ttl.of(HOUR));
@@ -192,8 +199,7 @@ class TimeAndFaultsTest {
             var fault = store.makeUnavailable();
             store.makeUnavailable().close();
 
-            assertThatExceptionOfType(UnavailableException.class)
-                    .isThrownBy(() -> concord.entries().put("a", "1"));
+            assertPutIsUnavailable(concord);
             assertThatExceptionOfType(UnavailableException.class)
                     .isThrownBy(() -> concord.entries().get("a"));
 
@@ -235,8 +241,7 @@ class TimeAndFaultsTest {
             store.cutOff(concord);
             store.dropAnswers(concord).close();
 
-            assertThatExceptionOfType(UnavailableException.class)
-                    .isThrownBy(() -> concord.entries().put("a", "1"));
+            assertPutIsUnavailable(concord);
             assertThat(other.entries().get("a")).isEmpty();
         }
     }
