@@ -4813,6 +4813,11 @@ components:
           schema: { $ref: '#/components/schemas/Edited' }
     Batch:
       description: The outcomes of the operations, as docs/reference/batch-format.md describes them
+      headers:
+        Concord-Cluster:
+          description: Id of the cluster, if the request has this header
+          schema:
+            type: string
       content:
         application/vnd.concord.batch:
           schema: { $ref: '#/components/schemas/Bytes' }
