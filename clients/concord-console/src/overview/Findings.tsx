@@ -7,10 +7,10 @@ import type { Observed } from "./checkup";
 type Finding = Schemas["Finding"];
 
 const TITLES: Record<string, string> = {
-  "round-trip": "Round trip",
-  port: "Cluster port",
-  fsync: "Disk sync",
-  "provider-keys": "Provider keys",
+    "round-trip": "Round trip",
+    port: "Cluster port",
+    fsync: "Disk sync",
+    "provider-keys": "Provider keys",
 };
 const ICONS = { ok: CircleCheck, warning: TriangleAlert, problem: CircleAlert };
 

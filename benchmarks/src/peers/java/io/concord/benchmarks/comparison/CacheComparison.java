@@ -46,7 +46,8 @@ public final class CacheComparison {
                 new Table("calls a second", all.stream().map(Application::name).toList());
         turns.measure(WORKLOADS, workload -> trials(workload, workload.work() == Work.HITS ? all : shared), table);
         table.print();
-        System.out.println("With `local` and with Caffeine, each instance runs the method itself. The others share its result.");
+        System.out.println(
+                "With `local` and with Caffeine, each instance runs the method itself. The others share its result.");
     }
 
     private static List<Trial> trials(Workload workload, List<Application> applications) {

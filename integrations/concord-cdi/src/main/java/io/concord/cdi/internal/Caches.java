@@ -49,8 +49,7 @@ public class Caches {
 
     /** Opens the manager, so that invalid settings stop the deployment. */
     void start(
-            @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class)
-                    Object application) {
+            @Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) @Initialized(ApplicationScoped.class) Object application) {
         manager.getURI();
         extension.atEnd(() ->
                 ofMethods.values().stream().map(MethodCache::flush).toList().forEach(CompletableFuture::join));
