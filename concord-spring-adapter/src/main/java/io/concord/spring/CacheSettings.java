@@ -149,8 +149,9 @@ public record CacheSettings(
         });
     }
 
-    /** Gives the expiry and the sizes to a cache that other code has created. The cache's own expiry policy overrides the expiry. */
+    /** Gives expiry, sizes, {@code values} and {@code onUnavailable} to a cache that other code has created. The cache's own expiry policy overrides the expiry. */
     public void applyTo(ConcordCache<?, ?> cache) {
+        cache.resultModeByDefault(values, outageChoice());
         expiry().ifPresent(policy -> cache.expireByDefault(policy.create()));
         if (!eviction.equals(Eviction.UNSET)) {
             cache.useForResults(eviction, false);

@@ -271,6 +271,11 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     }
 
     @Override
+    public void resultModeByDefault(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
+        open.settings().addMode(values, onUnavailable);
+    }
+
+    @Override
     public ResultMode resultMode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
         return open.settings().mode(values, onUnavailable);
     }

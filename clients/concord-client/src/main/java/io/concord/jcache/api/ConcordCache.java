@@ -159,6 +159,9 @@ public interface ConcordCache<K, V> extends Cache<K, V> {
         throw new UnsupportedOperationException(getClass().getName() + " cannot change its expiry");
     }
 
+    /** Passes a framework's settings to other adapters, such as Hibernate's. They replace empty arguments of {@link #resultMode}. */
+    default void resultModeByDefault(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {}
+
     /** Returns a new view of this cache for cached methods. An adapter keeps one view for each cache. */
     default CachedResults results(ResultPolicy policy) {
         throw new UnsupportedOperationException(getClass().getName() + " cannot cache the results of methods");

@@ -36,6 +36,8 @@ public final class SetupResolver {
     private ExpiryPolicy expiry = new EternalExpiryPolicy();
     private Eviction ofFramework = Eviction.UNSET;
     private boolean evictableIfEmpty;
+    private volatile Optional<Values> valuesOfFramework = Optional.empty();
+    private volatile Optional<OnUnavailable> onUnavailableOfFramework = Optional.empty();
     private volatile boolean usedDirectly;
 
     public SetupResolver(String name, CacheOptions client, NearSettings near) {
@@ -84,6 +86,12 @@ public final class SetupResolver {
         }
     }
 
+    /** Adds a framework's choices, for adapters that make none. */
+    public void addMode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
+        valuesOfFramework = values;
+        onUnavailableOfFramework = onUnavailable;
+    }
+
     public synchronized CacheSetup current() {
         var own = new Eviction(ofCache(client.evictable()), ofCache(client.maxEntries()), ofCache(client.maxBytes()));
         var other = isIrreplaceable() ? Eviction.UNSET : ofFramework;
@@ -119,7 +127,7 @@ public final class SetupResolver {
         var place = values(values);
         var mode = new ResultMode(
                 place,
-                chosen(client.onUnavailable(), onUnavailable, OnUnavailable::valueOf)
+                chosen(client.onUnavailable(), onUnavailable.or(() -> onUnavailableOfFramework), OnUnavailable::valueOf)
                         .orElse(place == Values.LOCAL ? OnUnavailable.MISS : OnUnavailable.FAIL));
         modes.add(mode);
         if (mode.isLocal()) {
@@ -142,7 +150,8 @@ public final class SetupResolver {
     }
 
     private Values values(Optional<Values> ofAdapter) {
-        return chosen(client.values(), ofAdapter, Values::valueOf).orElse(Values.SHARED);
+        return chosen(client.values(), ofAdapter.or(() -> valuesOfFramework), Values::valueOf)
+                .orElse(Values.SHARED);
     }
 
     private <T> Optional<T> chosen(CacheOptions.Choice choice, Optional<T> ofAdapter, Function<String, T> parser) {

@@ -18,8 +18,8 @@ import org.springframework.core.env.Environment;
 final class CacheSettingsReach implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
     private static final System.Logger LOG = System.getLogger(CacheSettingsReach.class.getName());
     private static final String BOOTS_MANAGER = "jCacheCacheManager";
-    private static final Pattern OF_JCACHE =
-            Pattern.compile(".*(timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|(?<!allownull)values)");
+    private static final Pattern OF_JCACHE = Pattern.compile(
+            ".*(timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|(?<!allownull)values)");
 
     private final Environment environment;
     private final BeanFactory beans;
@@ -75,7 +75,7 @@ final class CacheSettingsReach implements BeanPostProcessor, PriorityOrdered, Sm
         warn(
                 settings.filter(
                         name -> !OF_JCACHE.matcher(name.replaceAll("[.-]", "")).matches()),
-                "JCache takes only expiry, sizes, values and the near cache; the rest needs @EnableCaching without spring.cache.type");
+                "JCache takes only expiry, sizes, values, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");
         warn(
                 ConcordCacheProperties.in(environment).caches().keySet().stream()
                         .filter(name -> caches.getCache(name) == null)

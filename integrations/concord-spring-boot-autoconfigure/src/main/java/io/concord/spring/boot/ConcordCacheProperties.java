@@ -87,7 +87,7 @@ public record ConcordCacheProperties(
         return Binder.get(environment).bindOrCreate(PREFIX, ConcordCacheProperties.class);
     }
 
-    /** Gives expiry and sizes to the caches of a JCache manager. */
+    /** Gives expiry, sizes and {@code on-unavailable} to the caches of a JCache manager. */
     void configure(ConcordCaches manager) {
         var all = defaults.over(CacheSettings.DEFAULTS, PREFIX + ".defaults");
         var single = new HashMap<String, CacheSettings>();

@@ -1,0 +1,77 @@
+package io.concord.spring.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.embedded.ConcordTest;
+import io.concord.jcache.ConcordCachingProvider;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.Values;
+import io.concord.spring.CacheSettings;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import javax.cache.CacheManager;
+import javax.cache.configuration.MutableConfiguration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** Hibernate's regions take {@code values} and {@code on-unavailable} from the same sources as Spring's caches. */
+@ConcordTest
+class HibernateSettingsTest {
+    private static final String REGION = "com.acme.Book";
+
+    @ParameterizedTest
+    @CsvSource({
+        "concord.cache.defaults.time-to-live=1h, SHARED, FAIL",
+        "concord.cache.defaults.values=local, LOCAL, MISS",
+        "concord.cache.defaults.on-unavailable=miss, SHARED, MISS",
+        "concord.client.on-unavailable=miss, SHARED, MISS",
+        "concord.client.values=local concord.client.on-unavailable=miss concord.cache.defaults.on-unavailable=fail, LOCAL, FAIL",
+        "concord.cache.caches[com.acme.Book].values=local concord.cache.caches[com.acme.Book].on-unavailable=fail, LOCAL, FAIL",
+        "concord.cache.defaults.on-unavailable=miss concord.client.caches.com.acme.Book.on-unavailable=fail, SHARED, FAIL"
+    })
+    void properties_reach_a_region_with_and_without_springs_caches(
+            String settings, Values values, OnUnavailable outage) {
+        var properties = settings.split(" ", -1);
+        var expected = new ResultMode(values, outage);
+        var caching = Applications.withCaching().withPropertyValues(properties);
+
+        assertMode(Applications.withoutCaching().withPropertyValues(properties), expected);
+        assertMode(caching, expected);
+        assertMode(
+                caching.withPropertyValues(
+                        "spring.cache.type=jcache",
+                        JCacheByDefault.PROVIDER + "=" + ConcordCachingProvider.class.getName()),
+                expected);
+    }
+
+    @Test
+    void the_settings_of_the_builder_reach_a_region() {
+        var application = Applications.withCaching()
+                .withBean(
+                        ConcordCacheManagerBuilderCustomizer.class,
+                        () -> builder -> builder.cacheDefaults(CacheSettings.DEFAULTS.withValues(Values.LOCAL)));
+
+        assertMode(application, new ResultMode(Values.LOCAL, OnUnavailable.MISS));
+    }
+
+    private static void assertMode(ApplicationContextRunner application, ResultMode expected) {
+        application.run(context -> {
+            var settings = new HashMap<String, Object>(Map.of("hibernate.cache.region.factory_class", "jcache"));
+            new HibernateCaches(context).customize(settings);
+            try (var manager =
+                    (CacheManager) Objects.requireNonNull(settings.get("hibernate.javax.cache.cache_manager"))) {
+                var region = (ConcordCache<?, ?>) Objects.requireNonNullElseGet(
+                        manager.getCache(REGION), () -> manager.createCache(REGION, new MutableConfiguration<>()));
+
+                assertThat(region.resultMode(Optional.empty(), Optional.empty()))
+                        .isEqualTo(expected);
+            }
+        });
+    }
+}
