@@ -51,7 +51,7 @@ public final class Immutables {
 
     /** Returns whether a key of the application is immutable, and equal only to keys with the same stored form. */
     public static boolean isKey(Object key) {
-        return isSimple(key) || new Immutables(true).test(key);
+        return isSimple(key) || key instanceof CanonicalKey || new Immutables(true).test(key);
     }
 
     /** Returns whether a value that was just decoded is immutable. No other code has the collections behind its unmodifiable views. */

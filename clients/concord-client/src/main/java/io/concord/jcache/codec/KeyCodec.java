@@ -26,6 +26,9 @@ public final class KeyCodec<K> {
     /** Writes keys that came from the store, which must not count as used by the application. */
     private final KeyWriter rewriter;
 
+    /** Writes classes that this JVM may not read. */
+    private final KeyWriter unrestricted;
+
     KeyCodec(Class<K> type, Serial serial) {
         if (type.isArray()) {
             throw new CacheException("a cache declares keys of the type " + type.getSimpleName()
@@ -35,6 +38,7 @@ public final class KeyCodec<K> {
         this.serial = serial;
         this.writer = new KeyWriter(serial, shapes, shapes::use);
         this.rewriter = new KeyWriter(serial, shapes, stored -> {});
+        this.unrestricted = new KeyWriter(serial.allowingAll(), shapes, unused -> {});
         DeclaredTypes.reachableFrom(type).stream()
                 .filter(declared -> !Serializable.class.isAssignableFrom(declared))
                 .forEach(shapes::use);
@@ -52,7 +56,7 @@ public final class KeyCodec<K> {
     public Key encode(K key) {
         var text = text(key);
         requireLength(key, text);
-        if (!isSimple(text.charAt(0))) {
+        if (!isSimple(text.charAt(0)) && !(key instanceof CanonicalKey)) {
             requireSame(key, text);
         }
         return LongKeys.name(text);
@@ -60,7 +64,7 @@ public final class KeyCodec<K> {
 
     /** Returns a stricter encoder for the keys of cached methods. */
     public MethodKeys<K> ofMethods() {
-        return new MethodKeys<>(this, new KeyWriter(serial.allowingAll(), shapes, unused -> {}));
+        return new MethodKeys<>(this, unrestricted);
     }
 
     /** Returns the names of keys whose values stay in this JVM. */
@@ -70,7 +74,7 @@ public final class KeyCodec<K> {
 
     String text(K key) {
         try {
-            return writer.text(key);
+            return (key instanceof CanonicalKey ? unrestricted : writer).text(key);
         } catch (CacheException e) {
             requireForm(key);
             throw serial.refusalOfKey(key)
@@ -82,7 +86,7 @@ public final class KeyCodec<K> {
     /** Refuses a key that could not be written even if all classes were allowed. Reads nothing. */
     private void requireForm(K key) {
         try {
-            new KeyWriter(serial.allowingAll(), shapes, unused -> {}).text(key);
+            unrestricted.text(key);
         } catch (CacheException e) {
             throw new UnsupportedKeyException(String.valueOf(e.getMessage()), e);
         }
@@ -116,7 +120,7 @@ public final class KeyCodec<K> {
 
     /** Returns the value as it is stored under this name: with the whole key in front if the key is too long for a name. */
     public Value beside(Key name, K key, Value value) {
-        return LongKeys.isDigest(name) ? LongKeys.with(writer.text(key), value) : value;
+        return LongKeys.isDigest(name) ? LongKeys.with(text(key), value) : value;
     }
 
     private K decoded(String text) {

@@ -48,6 +48,12 @@ record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded) {
      * @param escaping is applied to a text that is not composed
      */
     private String text(Object value, int depth, UnaryOperator<String> escaping) {
+        if (value instanceof CanonicalKey key) {
+            var bytes = key.serialized();
+            return bytes == null
+                    ? text(key.form(), depth, escaping)
+                    : tagged(KeyTags.SERIALIZED, BASE64.encodeToString(bytes));
+        }
         var composed = composed(value, depth);
         if (composed != null) {
             return composed;

@@ -35,7 +35,9 @@ public final class MethodKeys<K> {
     public Key encode(K key) {
         try {
             var name = codec.encode(key);
-            equality.requireOneText(key);
+            if (!(key instanceof CanonicalKey)) {
+                equality.requireOneText(key);
+            }
             return name;
         } catch (UnsupportedKeyException e) {
             throw e;
@@ -62,12 +64,17 @@ public final class MethodKeys<K> {
         return names.isEmpty() ? Set.of(NAMELESS) : names;
     }
 
-    /** Returns the names of equal keys for each class of their dates; none for a key without dates. */
+    /** Returns the names of equal keys for each class of their dates, or that of a {@link CanonicalKey#alias}. */
     public Set<Key> aliases(K key) {
         if (CheckedOutput.isLeaf(key) && !EqualDates.isOne(key)) {
             return Set.of();
         }
         var names = new LinkedHashSet<Key>();
+        if (key instanceof CanonicalKey canonical) {
+            var alias = canonical.alias();
+            add(names, () -> alias == null ? null : LongKeys.name(unrestricted.text(alias)));
+            return names;
+        }
         for (var dateClass : EqualDates.CLASSES) {
             add(names, () -> {
                 var equal = EqualDates.as(dateClass, key, equality);

@@ -1,0 +1,18 @@
+package io.concord.jcache.codec;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable key whose maker guarantees that equal keys have the same stored form. It is never read back, so it needs neither the
+ * checks for an application's keys nor the allow-list.
+ */
+public interface CanonicalKey {
+    /** Returns the object that is stored in place of this key. */
+    Object form();
+
+    /** Returns the canonical serialization of the form, or null if the key has no faster way to it than the codec. */
+    byte @Nullable [] serialized();
+
+    /** Returns another key that a change must evict too, or null. */
+    @Nullable Object alias();
+}
