@@ -58,7 +58,9 @@ class DerivedLocalValuesTest {
         var delayed = delayInvalidations();
 
         var eviction = writer.manager.unwrap(ConcordCaches.class).evictTagAsync("drinks");
-        await().pollInterval(Duration.ofMillis(5)).until(() -> !shop.cache.containsKey("tea"));
+        await().atMost(LocalInstance.PATIENCE)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> !shop.cache.containsKey("tea"));
         pages.get("tea", () -> shop.load("tea", "new"));
         pages.flush().toCompletableFuture().join();
         shop.answers = request -> null;

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One instance of an application with the cache "prices". A test can replace the answers to its requests. */
 final class LocalInstance implements ResultPolicy {
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
     final CacheManager manager;
     final ConcordCache<Object, Object> cache;
     final CachedResults results;
@@ -45,8 +47,10 @@ final class LocalInstance implements ResultPolicy {
     LocalInstance(String address, ResultMode mode, MutableConfiguration<Object, Object> configuration) {
         this.mode = mode;
         var loader = getClass().getClassLoader();
-        var real = HttpStoreConnection.open(
-                ClientSettings.read(URI.create(address), new Properties(), loader), Exceptions::of);
+        var properties = new Properties();
+        properties.setProperty("concord.client.timeout-millis", String.valueOf(PATIENCE.toMillis()));
+        var real =
+                HttpStoreConnection.open(ClientSettings.read(URI.create(address), properties, loader), Exceptions::of);
         var connection = (StoreConnection) Proxy.newProxyInstance(
                 loader, new Class<?>[] {StoreConnection.class}, (proxy, method, arguments) -> {
                     if (method.getReturnType() != CompletionStage.class) {
@@ -57,7 +61,7 @@ final class LocalInstance implements ResultPolicy {
                     return answer != null ? answer : method.invoke(real, arguments);
                 });
         manager = new ConcordCachingProvider(
-                        (key, properties) -> SharedStore.environment(connection, NearSettings.STANDARD))
+                        (key, ignored) -> SharedStore.environment(connection, NearSettings.STANDARD))
                 .getCacheManager(URI.create("concord://h1/"), null);
         cache = manager.createCache("prices", configuration).unwrap(ConcordCache.class);
         cache.useForResults(Eviction.UNSET, false);
@@ -74,7 +78,8 @@ final class LocalInstance implements ResultPolicy {
 
     LocalInstance leased() {
         long before = counters().localHits();
-        await().pollInterval(Duration.ofMillis(5))
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(5))
                 .until(() -> load("probe", 1).equals(1) && counters().localHits() > before);
         return this;
     }

@@ -118,12 +118,32 @@ class LocalValuesTest {
         var key = new Object();
         var slow = new CompletableFuture<Object>();
         var first = results.getAsync(key, () -> slow, Runnable::run);
+        await().atMost(LocalInstance.PATIENCE).until(() -> slow.getNumberOfDependents() > 0);
         var same = results.getAsync(key, () -> CompletableFuture.completedFuture("again"), Runnable::run);
         var other = results.getAsync(new Object(), () -> CompletableFuture.completedFuture("other"), Runnable::run);
 
         slow.complete("first");
 
         assertThat(List.of(done(first), done(same), done(other))).containsExactly("first", "first", "other");
+    }
+
+    @Test
+    void the_step_that_runs_a_finished_loader_also_completes_the_call() {
+        var instance = start(LOCAL);
+        var subscription = new CompletableFuture<>();
+        instance.answers = request -> request instanceof Subscribe ? subscription : null;
+        var result = new CompletableFuture<Object>();
+        var afterStep = new CompletableFuture<Object>();
+
+        instance.results
+                .getAsync("tea", () -> CompletableFuture.completedFuture("loaded"), step -> {
+                    step.run();
+                    afterStep.complete(result.getNow("incomplete"));
+                })
+                .thenAccept(result::complete);
+        subscription.completeExceptionally(new RefusedException("forbidden", "forbidden"));
+
+        assertThat(afterStep.join()).isEqualTo("loaded");
     }
 
     @Test
@@ -191,7 +211,8 @@ class LocalValuesTest {
         assertThat(stale.counters().staleHits()).isEqualTo(2);
 
         instances.forEach(instance -> instance.answers = request -> null);
-        done(stale.results.flush());
+        // A flush can join a resend that began in the outage.
+        await().atMost(LocalInstance.PATIENCE).ignoreExceptions().untilAsserted(() -> done(stale.results.flush()));
 
         assertThat(missing.results.get("tea")).isNull();
         assertThat(missing.results.get("coffee")).isEqualTo("old");
@@ -245,7 +266,7 @@ class LocalValuesTest {
         loader.answers = request -> null;
         store.advance(Duration.ofSeconds(6));
 
-        await().until(loader.results::isLocal);
+        await().atMost(LocalInstance.PATIENCE).until(loader.results::isLocal);
         assertThat(loader.leased().results.get("coffee")).isNull();
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -99,13 +100,23 @@ final class SharedLoads {
             this.loader = loader;
         }
 
+        /** After a miss, the caller's own step completes the stage. A nested stage would leave that to the thread of the answer. */
         CompletionStage<Object> ask() {
-            return state.look(slot, () -> slot.claim(id, CLAIM_MILLIS)).thenCompose(look -> {
+            var asked = state.look(slot, () -> slot.claim(id, CLAIM_MILLIS)).toCompletableFuture();
+            Executor next = step -> {
+                var look = asked.join();
                 claimed = look.turn() == Turn.MINE;
-                return look.value() != null
-                        ? CompletableFuture.completedFuture(look.value())
-                        : Attempt.DONE.thenComposeAsync(now -> missed(look.turn()), slot.caller());
-            });
+                if (look.value() != null) {
+                    step.run();
+                } else {
+                    slot.caller().execute(step);
+                }
+            };
+            return asked.thenComposeAsync(
+                    look -> look.value() != null
+                            ? CompletableFuture.completedFuture(look.value())
+                            : missed(look.turn()),
+                    next);
         }
 
         private CompletionStage<Object> missed(Turn turn) {

@@ -58,15 +58,15 @@ final class Unsettled {
         return !underWay.containsKey(entry) && !underWay.containsKey(Scope.ALL) && !owes;
     }
 
-    /** Tracks a write until it ends. */
+    /** Tracks a write until it ends. The returned stage completes after that, so its caller finds the write settled. */
     <T> CompletionStage<T> track(Scope scope, CompletionStage<T> write) {
         if (write.toCompletableFuture().isDone()) {
             return write;
         }
-        var ended = write.handle((done, failure) -> true).toCompletableFuture();
+        var ended = new CompletableFuture<Boolean>();
         var all = underWay.merge(scope, ended, CompletableFuture::allOf);
         all.thenRun(() -> underWay.remove(scope, all));
-        return write;
+        return write.whenComplete((done, failure) -> ended.complete(true));
     }
 
     /** Completes when a read of the entry can no longer return a value that this instance has changed. */
