@@ -14,13 +14,13 @@ import io.concord.core.operation.Hold;
 import io.concord.core.operation.Operation;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.LoanSafeguard;
+import io.concord.core.state.Loans;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -37,6 +37,8 @@ class LendingSimulationTest {
     private static final int SCHEDULES = Integer.getInteger("lending.simulation.schedules", 100);
     private static final int SEARCH_MAX = 2_000;
     private static final Set<BorrowSafeguard> ALL = EnumSet.allOf(BorrowSafeguard.class);
+    private static final Loans.Holder OWES_ALL =
+            new Loans.Holder(0, LendingWorld.AUTHOR, "observer", LendingWorld.CACHES, 0, 0);
     private static final List<EntryName> ENTRIES = IntStream.range(0, 5)
             .mapToObj(i -> new EntryName(LendingWorld.CACHES.get(i / 4), new Key("k" + i)))
             .toList();
@@ -83,7 +85,8 @@ class LendingSimulationTest {
         private final List<LendingWorld.SimulatedClient> clients;
         private final boolean freezes;
 
-        private final Map<EntryName, Long> recalledSince = new HashMap<>();
+        /** The number of the newest recall, by the time of the cluster. */
+        private final TreeMap<Long, Long> recallCounts = new TreeMap<>();
 
         Schedule(long seed, Keyspace keyspace, Set<BorrowSafeguard> safeguards, boolean freezes) {
             this.seed = seed;
@@ -139,7 +142,7 @@ class LendingSimulationTest {
         }
 
         private void check() {
-            var loans = world.keyspace.view().loans();
+            checkRecalls();
             for (var at : ENTRIES) {
                 for (var client : clients) {
                     var copy = client.local(at);
@@ -149,12 +152,18 @@ class LendingSimulationTest {
                         throw fault("the copy of " + at + " is stale");
                     }
                 }
-                if (!loans.isRecalled(at.namespace(), at.key())) {
-                    recalledSince.remove(at);
-                } else if (world.clusterMillis - recalledSince.computeIfAbsent(at, first -> world.clusterMillis)
-                        > Hold.TERM_MILLIS + LendingWorld.TICK_MILLIS) {
-                    throw fault("the recall of " + at + " outlasts a term");
-                }
+            }
+        }
+
+        /** Times each recall by its number, because that of a key can overlap a later one of its namespace. */
+        private void checkRecalls() {
+            var loans = world.keyspace.view().loans();
+            recallCounts.put(world.clusterMillis, loans.recallCount());
+            var due = recallCounts.lowerEntry(world.clusterMillis - Hold.TERM_MILLIS - LendingWorld.TICK_MILLIS);
+            if (due != null
+                    && world.clusterMillis > world.latecomerEndMillis + LendingWorld.TICK_MILLIS
+                    && !loans.owedBy(OWES_ALL, 0).equals(loans.owedBy(OWES_ALL, due.getValue()))) {
+                throw fault("a recall up to number " + due.getValue() + " outlasts a term");
             }
         }
 

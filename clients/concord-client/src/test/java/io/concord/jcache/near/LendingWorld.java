@@ -50,7 +50,7 @@ final class LendingWorld {
     static final List<Namespace> CACHES = List.of(new Namespace("a"), new Namespace("b"));
     static final long TICK_MILLIS = 100;
     private static final long PATIENCE_MILLIS = 700;
-    private static final Author AUTHOR = new Author("https://issuer.example", "alice");
+    static final Author AUTHOR = new Author("https://issuer.example", "alice");
 
     private record Event(long millis, long number, Runnable task) {}
 
@@ -58,6 +58,9 @@ final class LendingWorld {
     long now;
     /** Never runs ahead of {@link #now}. */
     long clusterMillis = 1;
+
+    /** A holder that adds a namespace owes its open recalls, but keeps the term that it has. This is the end of the last such term. */
+    long latecomerEndMillis;
 
     long clusterStandsUntil;
     /** The share of messages that are late, and of those that are lost or repeated. */
@@ -132,6 +135,18 @@ final class LendingWorld {
                         0),
                 Command.Write.NO_DEADLINE,
                 operation);
+    }
+
+    private Outcome applyHold(Hold hold) {
+        var before = keyspace.view().loans().holder(hold.holder(), AUTHOR);
+        var outcome = apply(hold);
+        if (before.isPresent()
+                && outcome instanceof DataOutcome.Held held
+                && held.recalls().recalled().stream()
+                        .anyMatch(keys -> !before.get().namespaces().contains(keys.namespace()))) {
+            latecomerEndMillis = Math.max(latecomerEndMillis, before.get().deadlineMillis());
+        }
+        return outcome;
     }
 
     private Outcome apply(Operation operation) {
@@ -228,9 +243,9 @@ final class LendingWorld {
                         PATIENCE_MILLIS, answer -> answer.accept(BatchOutcome.Failed.of(ErrorCode.FORBIDDEN, "no")));
             }
             if (random.nextDouble() < trouble) {
-                after(random.nextInt(4_000), () -> apply(hold));
+                after(random.nextInt(4_000), () -> applyHold(hold));
             }
-            return request(PATIENCE_MILLIS, answer -> answer.accept(apply(hold)));
+            return request(PATIENCE_MILLIS, answer -> answer.accept(applyHold(hold)));
         }
 
         @Override

@@ -19,7 +19,10 @@ public record Hold(long holder, String client, long confirmed, List<Cache> cache
         implements DataOperation.Change {
     public static final long JOIN = 0;
 
-    /** A holder ends this long after its last {@code Hold}, or after a recall that it has not confirmed. */
+    /**
+     * A holder ends this long after its last {@code Hold}, or after a recall that it has not confirmed.
+     * A term that it got before it named the namespace of that recall is not shortened.
+     */
     public static final long TERM_MILLIS = 2_000;
 
     /** The limit for the namespaces, and for the wanted entries of all of them. */
