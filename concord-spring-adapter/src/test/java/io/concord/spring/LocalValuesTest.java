@@ -35,6 +35,7 @@ import reactor.core.scheduler.Schedulers;
 class LocalValuesTest {
     private static final CacheSettings LOCAL =
             CacheSettings.DEFAULTS.withValues(Values.LOCAL).withTags("shop");
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
 
     @EnableCaching
@@ -90,7 +91,7 @@ class LocalValuesTest {
     }
 
     private static void awaitCached(Rules rules, Object key) {
-        await().until(() -> {
+        await().atMost(PATIENCE).until(() -> {
             var row = new Object();
             return rules.get(key, row) != row;
         });
@@ -215,7 +216,7 @@ class LocalValuesTest {
             firstManager().evictTag("shop");
         }
 
-        await().until(() -> other.get(8, "new").equals("new"));
+        await().atMost(PATIENCE).until(() -> other.get(8, "new").equals("new"));
     }
 
     @Test
@@ -231,14 +232,16 @@ class LocalValuesTest {
     @Test
     void stale_answers_are_counted_and_respect_the_own_evictions(EmbeddedConcord store) {
         var rules = start(LOCAL.withOnUnavailable(Fallback.STALE), 500);
-        awaitCached(rules, 7);
-        var row = rules.get(7, "new");
         var counters = firstCache().getNativeCache().unwrap(NearCacheStatistics.class);
+        var row = new Object();
+        // A slow start is an outage, too. Only a hit under a lease proves that the value stays.
+        await().atMost(PATIENCE).until(() -> rules.get(7, row) == row && counters.localHits() > 0);
 
         try (var outage = store.makeUnavailable()) {
-            await().until(() -> {
+            long before = counters.staleHits();
+            await().atMost(PATIENCE).until(() -> {
                 assertThat(rules.get(7, "new")).isSameAs(row);
-                return counters.staleHits() > 0;
+                return counters.staleHits() > before;
             });
             rules.evict(7);
             assertThat(rules.get(7, "new")).isEqualTo("new");

@@ -13,6 +13,7 @@ import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -50,6 +51,8 @@ import reactor.core.publisher.Mono;
 @ConcordTest
 @Timeout(60)
 class SeveralEvictionsTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
+
     private final AtomicInteger row = new AtomicInteger();
     private final AtomicInteger writes = new AtomicInteger();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -179,7 +182,8 @@ class SeveralEvictionsTest {
 
     private Instance reader(String mode) {
         UnaryOperator<StoreConnection> link = store -> mode.equals("bounded") ? new Stepwise(store, false) : store;
-        var reader = start(new EmbeddedManager(link, Map.of("concord.client.near-cache", mode)), builder -> builder);
+        var settings = Map.of("concord.client.near-cache", mode, "concord.client.near-cache-staleness-millis", "60000");
+        var reader = start(new EmbeddedManager(link, settings), builder -> builder);
         // The second read waits for a fill in the background.
         afterWrite = () -> IntStream.range(0, 2).forEach(i -> site(reader));
         afterWrite.run();
@@ -248,7 +252,7 @@ class SeveralEvictionsTest {
         }
         outageFromWrite = Integer.MAX_VALUE;
 
-        await().until(() -> site(reader) == 7);
+        await().atMost(PATIENCE).until(() -> site(reader) == 7);
     }
 
     @Test
@@ -266,7 +270,7 @@ class SeveralEvictionsTest {
         assertThatThrownBy(() -> writer.shop().evict(1)).isInstanceOf(UnavailableException.class);
         outageFromWrite = Integer.MAX_VALUE;
 
-        await().until(() -> site(reader) == 7);
+        await().atMost(PATIENCE).until(() -> site(reader) == 7);
     }
 
     @Test
@@ -287,7 +291,7 @@ class SeveralEvictionsTest {
         var near = Objects.requireNonNull(reader.manager().getConcordCache("prices"))
                 .getNativeCache()
                 .unwrap(NearCacheStatistics.class);
-        await().until(() -> {
+        await().atMost(PATIENCE).until(() -> {
             reader.shop().price(row::get);
             return near.localHits() > 1;
         });

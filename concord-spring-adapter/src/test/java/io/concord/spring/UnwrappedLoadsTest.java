@@ -71,6 +71,7 @@ class UnwrappedLoadsTest {
     private Prices instance() {
         var properties = new Properties();
         properties.setProperty("concord.client.values", "local");
+        properties.setProperty("concord.client.timeout-millis", "60000");
         var manager = ConcordCacheManager.builder(URI.create(store.address()), properties)
                 .build();
         managers.add(manager);

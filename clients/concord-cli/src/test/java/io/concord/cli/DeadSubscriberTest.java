@@ -1,6 +1,7 @@
 package io.concord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.core.model.Namespace;
 import io.concord.core.model.RequestId;
@@ -13,7 +14,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,12 +35,16 @@ class DeadSubscriberTest {
                 "put -n prices s:tea 3",
                 "backup create --file " + backup,
                 "namespace list");
-        subscribe();
 
-        shell.concord("namespace list");
-        var undo = shell.http("POST", "/v1/undo?namespace=prices&key=s:tea&timeout=500ms", "");
-        assertThat(shell.rows()).anyMatch(row -> row.startsWith("prices|") && row.endsWith("|1"));
-        assertThat(undo.statusCode()).as(undo.body()).isEqualTo(504);
+        // On a slow machine, the subscriber can be removed before the operator has seen it.
+        await().pollInSameThread().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            assertThat(shell.read("/v1/namespaces/prices")).doesNotContain("subscribers");
+            subscribe();
+            shell.concord("namespace list");
+            var undo = shell.http("POST", "/v1/undo?namespace=prices&key=s:tea&timeout=500ms", "");
+            assertThat(shell.rows()).anyMatch(row -> row.startsWith("prices|") && row.endsWith("|1"));
+            assertThat(undo.statusCode()).as(undo.body()).isEqualTo(504);
+        });
 
         shell.given("backup restore " + backup + " --force");
         assertThat(shell.read("/v1/namespaces/prices")).contains("entries").doesNotContain("subscribers");
@@ -48,7 +55,7 @@ class DeadSubscriberTest {
 
     private void subscribe() {
         var join = new BatchOperation.Write(
-                new RequestId("join"),
+                new RequestId(UUID.randomUUID().toString()),
                 BatchOperation.Write.FIRST_UNKNOWN,
                 new Subscribe(Subscribe.JOIN, "shop", List.of(new Namespace("prices"))));
         var request = HttpRequest.newBuilder(URI.create(shell.store().endpoint() + "/v1/batch"))

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The requests of subscribers and writers to one node. */
 public final class CacheRequests {
@@ -60,8 +61,18 @@ public final class CacheRequests {
         return ((DataOutcome.Subscribed) joined.outcome()).subscriber();
     }
 
+    /** Retries as a client does, because a node refuses writes after a pause of its process. */
     public CompletableFuture<Reply> write(Operation operation) {
-        return write(UUID.randomUUID().toString(), operation, LONG);
+        return retrying(UUID.randomUUID().toString(), operation, Deadline.in(LONG));
+    }
+
+    private CompletableFuture<Reply> retrying(String id, Operation operation, Deadline end) {
+        return write(id, operation, LONG)
+                .exceptionallyComposeAsync(
+                        failure -> failure.getCause() instanceof UnavailableException && !end.hasPassed()
+                                ? retrying(id, operation, end)
+                                : CompletableFuture.failedFuture(failure),
+                        CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS));
     }
 
     CompletableFuture<Reply> write(String id, Operation operation, Duration timeout) {

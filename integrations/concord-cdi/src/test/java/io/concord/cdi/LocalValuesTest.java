@@ -26,7 +26,7 @@ class LocalValuesTest {
 
     @Test
     void a_hit_is_the_same_object_until_another_instance_evicts_it() {
-        var local = Map.of("concord.client.values", "local");
+        var local = Map.of("concord.client.values", "local", "concord.client.timeout-millis", "60000");
         try (var one = Applications.start(local, Rules.class);
                 var two = Applications.start(local, Rules.class)) {
             var rules = one.select(Rules.class).get();

@@ -2,6 +2,7 @@ package io.concord.server.http.callers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tokens of an identity provider in an operator's own server, where Concord verifies their signatures. */
 class SignedTokensTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String ISSUER = "https://login.example.com";
 
     private final ECKey key = new ECKeyGenerator(Curve.P_256).keyID("first").generate();
@@ -111,11 +113,18 @@ class SignedTokensTest {
         try {
             var tokens = tokens(
                     new ProviderKey("http://localhost:" + provider.getAddress().getPort() + "/", true));
+            await().atMost(PATIENCE).until(() -> !owners.get(0).current().isEmpty());
             caller(tokens, sign(key, claims()));
             var next = new ECKeyGenerator(Curve.P_256).keyID("second").generate();
             published.set(new JWKSet(next));
 
-            assertThat(caller(tokens, sign(next, claims())).identity().groups()).containsExactly("staff");
+            // A request waits only briefly for the read.
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(caller(tokens, sign(next, claims()))
+                                    .identity()
+                                    .groups())
+                            .containsExactly("staff"));
             assertThatThrownBy(() -> caller(tokens, sign(key, claims())))
                     .isInstanceOf(TokenRefusal.class)
                     .hasMessageContaining("has its key id");

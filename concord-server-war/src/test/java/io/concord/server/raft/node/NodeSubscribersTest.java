@@ -38,7 +38,11 @@ class NodeSubscribersTest {
             confirmed.join();
             assertThat(node.log().localView().subscriptions().all()).hasSize(1);
 
+            long stamp = node.log().localView().stamp();
             var unconfirmed = writer.write(EVICT);
+            await().pollInterval(Duration.ofMillis(5))
+                    .atMost(NodeCluster.TIMEOUT)
+                    .until(() -> node.log().localView().stamp() > stamp);
             cluster.stop(leader);
             unconfirmed.join();
             var view = node.log().localView();

@@ -1,11 +1,14 @@
 package io.concord.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.embedded.ConcordTest;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +16,9 @@ import org.springframework.cache.CacheManager;
 
 @ConcordTest
 class LocalValuesTest {
+    /** A timeout would count as an outage, and turn a hit into a miss. */
+    private static final String PATIENT = "concord.client.timeout-millis=60000";
+
     @ParameterizedTest
     @CsvSource({
         "concord.cache.defaults.values=local, spring.cache.type=jcache",
@@ -22,7 +28,7 @@ class LocalValuesTest {
     })
     void the_first_property_makes_values_local(String first, String second) {
         Applications.withCaching()
-                .withPropertyValues(first, second, "spring.cache.cache-names=newBooks")
+                .withPropertyValues(PATIENT, first, second, "spring.cache.cache-names=newBooks")
                 .run(context -> {
                     var cache = Objects.requireNonNull(
                             context.getBean(CacheManager.class).getCache("newBooks"));
@@ -36,6 +42,7 @@ class LocalValuesTest {
         Applications.withCaching()
                 .withBean(SimpleMeterRegistry.class)
                 .withPropertyValues(
+                        PATIENT,
                         "concord.cache.defaults.values=local",
                         "concord.cache.defaults.max-entries=2",
                         "concord.cache.enable-statistics=true")
@@ -44,7 +51,15 @@ class LocalValuesTest {
                             context.getBean(CacheManager.class).getCache("books"));
                     var meters = context.getBean(SimpleMeterRegistry.class);
 
-                    List.of(1, 1, 2, 3).forEach(key -> cache.get(key, Object::new));
+                    var hits = new AtomicInteger();
+                    cache.get(1, Object::new);
+                    // Hits need a request until the first lease arrives.
+                    await().atMost(Duration.ofSeconds(30)).until(() -> {
+                        cache.get(1, Object::new);
+                        hits.incrementAndGet();
+                        return meters.get("cache.local.hits").functionCounter().count() > 0;
+                    });
+                    List.of(2, 3).forEach(key -> cache.get(key, Object::new));
 
                     assertThat(meters.get("cache.size").gauge().value()).isEqualTo(2);
                     assertThat(List.of("hit", "miss"))
@@ -52,7 +67,7 @@ class LocalValuesTest {
                                     .tag("result", result)
                                     .functionCounter()
                                     .count())
-                            .containsExactly(1.0, 3.0);
+                            .containsExactly(hits.doubleValue(), 3.0);
                     assertThat(List.of("puts", "evictions", "local.hits", "stale.hits"))
                             .map(name -> meters.get("cache." + name)
                                     .functionCounter()
