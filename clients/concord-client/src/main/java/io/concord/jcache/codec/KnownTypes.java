@@ -45,6 +45,8 @@ final class KnownTypes {
             org.springframework.core. NestedCheckedException NestedRuntimeException
             org.springframework.data.domain. AbstractPageRequest Chunk PageImpl PageRequest SliceImpl Unpaged
             org.springframework.data.domain. Sort Sort$Direction Sort$NullHandling Sort$Order
+            org.hibernate. bytecode.enhance.spi.LazyPropertyInitializer$1 type.AnyType$ObjectTypeCacheEntry
+            org.hibernate.property.access.internal. PropertyAccessStrategyBackRefImpl$1
             org.jsr107.ri.annotations. DefaultGeneratedCacheKey
             com.google.common.collect. BaseImmutableMultimap EmptyImmutableListMultimap EmptyImmutableSetMultimap
             com.google.common.collect. ImmutableAsList$SerializedForm ImmutableBiMap$SerializedForm

@@ -35,7 +35,10 @@ public record Labelled(Object value, UUID label) implements Serializable {
         }
         var label = ByteBuffer.wrap(bytes).position(end + MARK.length);
         try {
-            return new Labelled(reader.apply(Arrays.copyOf(bytes, end)), new UUID(label.getLong(), label.getLong()));
+            var value = reader.apply(Arrays.copyOf(bytes, end));
+            return Serial.OUTDATED.equals(value)
+                    ? value
+                    : new Labelled(value, new UUID(label.getLong(), label.getLong()));
         } catch (UndecodableException e) {
             // The value itself may end in these bytes.
             return reader.apply(bytes);

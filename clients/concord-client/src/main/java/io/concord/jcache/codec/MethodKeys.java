@@ -58,21 +58,22 @@ public final class MethodKeys<K> {
     public Set<Key> namesToEvict(K key) {
         var names = new LinkedHashSet<Key>();
         add(names, () -> codec.encode(key));
-        add(names, () -> LongKeys.name(unrestricted.text(key)));
-        add(names, () -> LongKeys.name(unrestricted.text(equality.withoutSubclasses(key))));
+        if (!(key instanceof CanonicalKey)) {
+            add(names, () -> LongKeys.name(unrestricted.text(key)));
+            add(names, () -> LongKeys.name(unrestricted.text(equality.withoutSubclasses(key))));
+        }
         names.addAll(aliases(key));
         return names.isEmpty() ? Set.of(NAMELESS) : names;
     }
 
-    /** Returns the names of equal keys for each class of their dates, or that of a {@link CanonicalKey#alias}. */
+    /** Returns the names of equal keys for each class of their dates, or of the {@link CanonicalKey#aliases}. */
     public Set<Key> aliases(K key) {
         if (CheckedOutput.isLeaf(key) && !EqualDates.isOne(key)) {
             return Set.of();
         }
         var names = new LinkedHashSet<Key>();
         if (key instanceof CanonicalKey canonical) {
-            var alias = canonical.alias();
-            add(names, () -> alias == null ? null : LongKeys.name(unrestricted.text(alias)));
+            canonical.aliases().forEach(alias -> add(names, () -> LongKeys.name(unrestricted.text(alias))));
             return names;
         }
         for (var dateClass : EqualDates.CLASSES) {

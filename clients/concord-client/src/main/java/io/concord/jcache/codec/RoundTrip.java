@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RoundTrip(Shapes shapes, ValueParts parts) {
     private static final int PLAIN_DEPTH_MAX = 4;
+    private static final int ROW_DEPTH_MAX = 8;
 
     /**
      * Returns whether Java serialization certainly keeps this value. This saves reading back the most usual results: records and
@@ -25,6 +26,45 @@ record RoundTrip(Shapes shapes, ValueParts parts) {
         try {
             return value.getClass() == ArrayList.class ? allPlain((List<?>) value, 1) : isPlain(value, 0);
         } catch (ReflectiveOperationException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Like {@link #isPlain}, for the entries of Hibernate's second-level cache.
+     *
+     * @throws CacheException if the entry refers to its session factory
+     */
+    boolean isPlainRow(@Nullable Object value, int depth) {
+        if (value == null || ValueParts.isSimple(value)) {
+            return true;
+        }
+        if (depth > ROW_DEPTH_MAX) {
+            return false;
+        }
+        if (value instanceof Object[] elements) {
+            return Arrays.stream(elements).allMatch(element -> isPlainRow(element, depth + 1));
+        }
+        if (value.getClass() == ArrayList.class) {
+            return isPlainRow(((List<?>) value).toArray(), depth);
+        }
+        var name = value.getClass().getName();
+        if (name.equals("org.hibernate.cache.spi.entry.ReferenceCacheEntryImpl")) {
+            throw new CacheException(
+                    "a reference to an entity cannot be shared; set concord.client.values=local, or hibernate.cache.use_reference_entries=false");
+        }
+        return name.startsWith("org.hibernate.cache.") && hasPlainFields(value, depth);
+    }
+
+    private boolean hasPlainFields(Object entry, int depth) {
+        try {
+            for (var field : parts.classOf(entry).fields()) {
+                if (!isPlainRow(field.get(entry), depth + 1)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IllegalAccessException e) {
             return false;
         }
     }

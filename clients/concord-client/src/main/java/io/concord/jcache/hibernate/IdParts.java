@@ -1,14 +1,10 @@
 package io.concord.jcache.hibernate;
 
+import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.URL;
-import java.sql.Time;
-import java.sql.Timestamp;
-import java.sql.Types;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
+import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Currency;
 import java.util.Date;
@@ -17,7 +13,6 @@ import java.util.TimeZone;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.metamodel.mapping.JdbcMapping;
-import org.hibernate.metamodel.mapping.ModelPart;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.proxy.HibernateProxy;
 import org.hibernate.type.BasicType;
@@ -31,10 +26,9 @@ import org.hibernate.type.descriptor.java.SerializableJavaType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Disassembles and hashes an id as Hibernate does, except where the result would depend on the JVM or on the caller's spelling. Of
- * several spellings, such as 1.5 and 1.50, it chooses the one that a database returns.
+ * Disassembles and hashes an id as Hibernate does, except where the result would depend on the JVM or on the caller's spelling.
  */
-record IdParts(SessionFactoryImplementor sessions, ModelPart columns) {
+record IdParts(SessionFactoryImplementor sessions, Spelling spelling) {
     /** An entity's hash below this is a literal in its code. */
     private static final int LITERAL_MAX = 128;
 
@@ -110,24 +104,29 @@ record IdParts(SessionFactoryImplementor sessions, ModelPart columns) {
         var value = normalized(type, given);
         int hash = type.getHashCode(value);
         if (type.getValueConverter() == null) {
-            return ofColumn(type, type.disassemble(value, sessions), hash);
+            var stored = type.disassemble(value, sessions);
+            return ofColumn(
+                    type, stored != null && type instanceof CustomType ? spelling.of(type, stored) : stored, hash);
         }
-        return StableHashes.isValue(value) || StableHashes.of(value, hash) == hash
+        return StableHashes.isValue(value)
+                        || type.getJavaTypeDescriptor() instanceof SerializableJavaType
+                        || StableHashes.of(value, hash) == hash
                 ? new Part(type.disassemble(value, sessions), hash)
                 : ofUnknownHash(type, type.convertToRelationalValue(value));
     }
 
     private Part ofUnknownHash(JdbcMapping type, @Nullable Object given) {
-        var value = ofColumn(type, given, 0).value();
+        var value = ofColumn(type, given == null ? null : spelling.of(type, given), 0)
+                .value();
         return new Part(value, StableHashes.of(value, 0));
     }
 
-    /** Corrects a value and hash that Hibernate has computed for a column. */
+    /** Corrects a value and hash that Hibernate has computed for a column. The value has its spelling already. */
     Part ofColumn(JdbcMapping type, @Nullable Object given, int hash) {
         if (given == null) {
             return new Part(null, 0);
         }
-        var value = storable(spelled(type, given instanceof Calendar calendar ? calendar.getTime() : given));
+        var value = storable(given instanceof Calendar calendar ? spelling.of(type, calendar.getTime()) : given);
         var hashIgnoresSpelling = value instanceof BigDecimal || given instanceof Date;
         var isHashOfData = (hashIgnoresSpelling && !(type instanceof CustomType))
                 || type.getJdbcJavaType() instanceof SerializableJavaType;
@@ -138,10 +137,12 @@ record IdParts(SessionFactoryImplementor sessions, ModelPart columns) {
     }
 
     /** Returns a copy of an id in the chosen spelling, or null if such an id cannot be a key on its own. */
+    @SuppressWarnings("JavaUtilDate") // Applications use this type.
     @Nullable Object copy(Type type, Object id) {
         if (type instanceof BasicType<?> basic) {
-            var copy = type.deepCopy(normalized(basic, id), sessions);
-            return copy == null || copy instanceof Calendar ? null : copy;
+            var value = normalized(basic, id);
+            var copy = value instanceof Date date ? date.clone() : type.deepCopy(value, sessions);
+            return copy instanceof Calendar ? null : copy;
         }
         if (!(type instanceof ComponentType component) || component.isEmbedded()) {
             return null;
@@ -155,55 +156,44 @@ record IdParts(SessionFactoryImplementor sessions, ModelPart columns) {
                 }
             }
         }
-        return component.replacePropertyValues(component.deepCopy(id, sessions), values, null);
+        if (!component.isMutable()) {
+            return id instanceof Record ? newRecord(component, values) : null;
+        }
+        var copy = component.deepCopy(id, sessions);
+        component.setPropertyValues(copy, values);
+        return copy;
+    }
+
+    private static @Nullable Object newRecord(ComponentType type, Object[] values) {
+        var components = type.getReturnedClass().getRecordComponents();
+        try {
+            var constructor = type.getReturnedClass()
+                    .getDeclaredConstructor(Arrays.stream(components)
+                            .map(RecordComponent::getType)
+                            .toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return constructor.newInstance(Arrays.stream(components)
+                    .map(each -> values[type.getPropertyIndex(each.getName())])
+                    .toArray());
+        } catch (ReflectiveOperationException | RuntimeException refusesTheSpelling) {
+            return null;
+        }
     }
 
     @SuppressWarnings("unchecked") // The converter belongs to the type of the value.
     private Object normalized(BasicType<?> type, Object value) {
         var converter = (BasicValueConverter<Object, Object>) type.getValueConverter();
         if (converter == null) {
-            var spelled = spelled(type, value);
-            return type.getReturnedClass().isInstance(spelled) ? spelled : value;
+            return spelling.of(type, value);
         }
         var column = converter.toRelationalValue(value);
-        return column == null
-                ? value
-                : Objects.requireNonNullElse(converter.toDomainValue(spelled(type, column)), value);
-    }
-
-    private Object spelled(JdbcMapping type, Object value) {
-        if (value instanceof BigDecimal number) {
-            var shortest = number.stripTrailingZeros();
-            // A caller may send 1E+999999999, which no column holds.
-            return shortest.scale() < -Short.MAX_VALUE
-                    ? shortest
-                    : shortest.setScale(Math.max(shortest.scale(), scale()));
+        try {
+            return column == null
+                    ? value
+                    : Objects.requireNonNullElse(converter.toDomainValue(spelling.of(type, column)), value);
+        } catch (RuntimeException refusesTheSpelling) {
+            return value;
         }
-        if (value instanceof OffsetDateTime time) {
-            return time.withOffsetSameInstant(ZoneOffset.UTC);
-        }
-        if (value instanceof ZonedDateTime time) {
-            return time.withZoneSameInstant(ZoneOffset.UTC);
-        }
-        return value instanceof Date date ? spelled(type.getJdbcType().getJdbcTypeCode(), date) : value;
-    }
-
-    @SuppressWarnings("JavaUtilDate") // Applications use this type.
-    private static Date spelled(int sqlType, Date date) {
-        long millis = date.getTime();
-        return switch (sqlType) {
-            case Types.DATE -> java.sql.Date.valueOf(new java.sql.Date(millis).toLocalDate());
-            case Types.TIME ->
-                new Time(Time.valueOf(new Time(millis).toLocalTime()).getTime() + Math.floorMod(millis, 1000));
-            default -> date.getClass() == Date.class || date instanceof java.sql.Date ? new Timestamp(millis) : date;
-        };
-    }
-
-    private int scale() {
-        var largest = new int[1];
-        columns.forEachSelectable(
-                (index, column) -> largest[0] = Math.max(largest[0], Objects.requireNonNullElse(column.getScale(), 0)));
-        return largest[0];
     }
 
     /** Replaces values whose serialized form holds more than the column. */

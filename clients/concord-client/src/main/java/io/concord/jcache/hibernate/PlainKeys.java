@@ -4,17 +4,21 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamConstants;
-import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.UUID;
 import org.hibernate.cache.internal.BasicCacheKeyImplementation;
+import org.hibernate.cache.internal.CacheKeyImplementation;
+import org.hibernate.cache.internal.NaturalIdCacheKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes the most usual keys without an {@link ObjectOutputStream}, which would cost more than loading the row. Such a key is
+ * Serializes usual keys faster than the codec, which would cost more than loading the row. The simplest key needs no stream: it is
  * the description of its class, the hash, the role and the id (Java Object Serialization Specification, chapter 6).
  */
 final class PlainKeys {
@@ -39,7 +43,30 @@ final class PlainKeys {
 
     /** Returns null for any other key. */
     static byte @Nullable [] serialized(Object key) {
-        return APPLIES && key instanceof BasicCacheKeyImplementation basic ? bytes(basic) : null;
+        if (key instanceof BasicCacheKeyImplementation basic) {
+            return APPLIES ? bytes(basic) : null;
+        }
+        var isCanonical = key instanceof CacheKeyImplementation full
+                ? areDistinct(full.getId(), full.getEntityOrRoleName(), full.getTenantId())
+                : key instanceof NaturalIdCacheKey natural
+                        && areDistinct(natural.getNaturalIdValues(), natural.getEntityName(), natural.getTenantId());
+        return isCanonical ? written(key, 0, 0) : null;
+    }
+
+    /** Plain serialization is canonical for simple parts of which no two are equal. */
+    private static boolean areDistinct(Object id, @Nullable String role, @Nullable String tenant) {
+        var parts =
+                new ArrayList<@Nullable Object>(Arrays.asList(id instanceof Object[] all ? all : new Object[] {id}));
+        parts.add(role);
+        parts.add(tenant);
+        var seen = new HashSet<Object>();
+        for (var part : parts) {
+            var value = part instanceof Enum<?> constant ? constant.name() : part;
+            if (value != null && !((isPlain(value) || value instanceof LocalDate) && seen.add(value))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static byte @Nullable [] bytes(BasicCacheKeyImplementation key) {
@@ -93,8 +120,8 @@ final class PlainKeys {
         return ByteBuffer.allocate(description.length + dataBytes).put(description);
     }
 
-    private static byte[] written(Serializable sample, int withoutFirst, int withoutLast) {
-        var bytes = new ByteArrayOutputStream();
+    private static byte[] written(Object sample, int withoutFirst, int withoutLast) {
+        var bytes = new ByteArrayOutputStream(512);
         try (var out = new ObjectOutputStream(bytes)) {
             out.writeObject(sample);
         } catch (IOException e) {

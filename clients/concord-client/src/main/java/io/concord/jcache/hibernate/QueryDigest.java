@@ -1,6 +1,8 @@
 package io.concord.jcache.hibernate;
 
 import io.concord.core.format.Sha256;
+import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.jcache.codec.CanonicalKey;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
@@ -8,20 +10,32 @@ import java.lang.reflect.Modifier;
 import java.security.DigestOutputStream;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.List;
 import org.hibernate.cache.spi.QueryKey;
 import org.jspecify.annotations.Nullable;
 
-/** Names a query by a digest of its SQL, limits, tenant, parameters and filters, without Hibernate's stored hash codes. */
-final class QueryDigest {
-    private QueryDigest() {}
+/**
+ * Names a query by a digest of its SQL, limits, tenant, parameters and filters, without Hibernate's stored hash codes. A local hit
+ * needs no name. Equal queries can have two names, which is harmless, because no change evicts a query by its name.
+ */
+record QueryDigest(QueryKey key) implements CanonicalKey {
+    @Override
+    public byte @Nullable [] serialized() {
+        return null;
+    }
 
-    /** Returns the digest as text, or the key itself if it cannot be serialized. */
-    static Object of(QueryKey key) {
+    @Override
+    public List<Object> aliases() {
+        return List.of();
+    }
+
+    @Override
+    public Object form() {
         var digest = Sha256.newDigest();
         try (var out = new ObjectOutputStream(new DigestOutputStream(OutputStream.nullOutputStream(), digest))) {
             write(key, out);
-        } catch (IOException | IllegalAccessException | RuntimeException | StackOverflowError reportedByTheCache) {
-            return key;
+        } catch (IOException | IllegalAccessException | RuntimeException | StackOverflowError e) {
+            throw new UnsupportedKeyException("a parameter of a query cannot be serialized: " + e, e);
         }
         return Base64.getUrlEncoder().withoutPadding().encodeToString(digest.digest());
     }

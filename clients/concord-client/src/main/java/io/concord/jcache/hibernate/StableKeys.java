@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.hibernate.cache.MutableCacheKeyBuilder;
 import org.hibernate.cache.internal.BasicCacheKeyImplementation;
 import org.hibernate.cache.internal.CacheKeyImplementation;
@@ -15,6 +16,7 @@ import org.hibernate.cache.spi.QueryKey;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.metamodel.mapping.ModelPart;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.BasicType;
@@ -36,9 +38,9 @@ final class StableKeys implements CacheKeysFactory {
                 || delegate.getClass() == SimpleCacheKeysFactory.class;
     }
 
-    /** Returns the key of a shared query result. If a parameter cannot be serialized, the cache refuses that key and says why. */
+    /** Returns the key of a query result. If a parameter cannot be serialized, the cache refuses that key and says why. */
     static Object ofQuery(QueryKey key) {
-        return QueryDigest.of(key);
+        return new QueryDigest(key);
     }
 
     @Override
@@ -46,8 +48,11 @@ final class StableKeys implements CacheKeysFactory {
             Object id, EntityPersister entity, SessionFactoryImplementor sessions, @Nullable String tenant) {
         var key = delegate.createEntityKey(id, entity, sessions, tenant);
         return isPlain(key, id)
-                ? new RowKey(key, key)
-                : stable(key, id, entity.getIdentifierType(), new IdParts(sessions, entity.getIdentifierMapping()));
+                ? new RowKey(key)
+                : rowKey(
+                        key,
+                        entity.getIdentifierMapping(),
+                        spelling -> stable(key, id, entity.getIdentifierType(), new IdParts(sessions, spelling)));
     }
 
     @Override
@@ -56,17 +61,11 @@ final class StableKeys implements CacheKeysFactory {
             Object id, CollectionPersister collection, SessionFactoryImplementor sessions, @Nullable String tenant) {
         var key = delegate.createCollectionKey(id, collection, sessions, tenant);
         return isPlain(key, id)
-                ? new RowKey(key, key)
-                : stable(
+                ? new RowKey(key)
+                : rowKey(
                         key,
-                        id,
-                        collection.getKeyType(),
-                        new IdParts(
-                                sessions,
-                                collection
-                                        .getAttributeMapping()
-                                        .getKeyDescriptor()
-                                        .getTargetPart()));
+                        collection.getAttributeMapping().getKeyDescriptor().getTargetPart(),
+                        spelling -> stable(key, id, collection.getKeyType(), new IdParts(sessions, spelling)));
     }
 
     /** Hibernate 7 converts an id of the wrong class, so the key may hold another one. */
@@ -74,20 +73,35 @@ final class StableKeys implements CacheKeysFactory {
         return isBuiltIn && PlainKeys.isPlain(id) && PlainKeys.isPlain(delegate.getEntityId(key));
     }
 
-    private Object stable(Object key, Object id, Type type, IdParts parts) {
+    private static Object rowKey(Object original, ModelPart columns, Function<Spelling, @Nullable Object> forms) {
+        var longSpelling = new Spelling(columns);
+        var row = forms.apply(longSpelling);
+        if (row == null) {
+            return original;
+        }
+        var form = row;
+        var aliases = new ArrayList<>(List.of(original, row));
+        for (var spelling : longSpelling.shorter()) {
+            var shorter = Objects.requireNonNull(forms.apply(spelling));
+            aliases.add(shorter);
+            form = spelling.hasChanged() ? form : shorter;
+        }
+        return new RowKey(row, form, original, aliases);
+    }
+
+    /** Returns null for a key of the application's own class. */
+    private @Nullable Object stable(Object key, Object id, Type type, IdParts parts) {
         if (key == id) {
             var copy = parts.copy(type, id);
             var isKey = copy != null && !copy.getClass().isArray() && copy.equals(parts.copy(type, id));
-            return new RowKey(copy != null && isKey ? copy : form(parts.of(type, id), "", null), key);
+            return isKey ? copy : form(parts.of(type, id), "", null);
         }
         if (key instanceof BasicCacheKeyImplementation basic) {
-            return new RowKey(form(part(basic.getId(), id, type, parts), basic.getEntityOrRoleName(), null), key);
+            return form(part(basic.getId(), id, type, parts), basic.getEntityOrRoleName(), null);
         }
-        if (key instanceof CacheKeyImplementation full) {
-            return new RowKey(
-                    form(part(full.getId(), id, type, parts), full.getEntityOrRoleName(), full.getTenantId()), key);
-        }
-        return key;
+        return key instanceof CacheKeyImplementation full
+                ? form(part(full.getId(), id, type, parts), full.getEntityOrRoleName(), full.getTenantId())
+                : null;
     }
 
     private IdParts.Part part(Object inKey, Object id, Type type, IdParts parts) {
@@ -116,21 +130,25 @@ final class StableKeys implements CacheKeysFactory {
         var mapping = entity.getNaturalIdMapping();
         var columns = new Columns(new ArrayList<>(), new ArrayList<>());
         mapping.addToCacheKey(columns, values, session);
-        var stored = columns.build();
-        if (!isBuiltIn && !Objects.deepEquals(stored, natural.getNaturalIdValues())) {
+
+        if (!isBuiltIn && !Objects.deepEquals(columns.build(), natural.getNaturalIdValues())) {
             return key;
         }
         var types = new ArrayList<JdbcMapping>();
         mapping.forEachJdbcType((index, type) -> types.add(type));
-        var parts = new IdParts(session.getFactory(), mapping);
         var tenant = session.getTenantIdentifierValue();
-        int hash = StableHashes.of(tenant, Objects.hashCode(tenant));
-        for (int i = 0; i < stored.length; i++) {
-            var part = parts.ofColumn(types.get(i), stored[i], columns.hashes().get(i));
-            stored[i] = part.value();
-            hash = 37 * hash + part.hash();
-        }
-        return new RowKey(new NaturalIdCacheKey(stored, natural.getEntityName(), natural.getTenantId(), hash), key);
+        return rowKey(key, mapping, spelling -> {
+            var parts = new IdParts(session.getFactory(), spelling);
+            var stored = columns.build();
+            int hash = StableHashes.of(tenant, Objects.hashCode(tenant));
+            for (int i = 0; i < stored.length; i++) {
+                var value = stored[i] == null ? null : spelling.of(types.get(i), stored[i]);
+                var part = parts.ofColumn(types.get(i), value, columns.hashes().get(i));
+                stored[i] = part.value();
+                hash = 37 * hash + part.hash();
+            }
+            return new NaturalIdCacheKey(stored, natural.getEntityName(), natural.getTenantId(), hash);
+        });
     }
 
     @Override

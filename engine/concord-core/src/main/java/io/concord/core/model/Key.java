@@ -15,8 +15,18 @@ public final class Key implements Comparable<Key> {
     private final boolean ordered;
 
     public Key(String text) {
-        this.text = RULE.check(text);
-        this.ordered = CodePointOrder.isThatOfUnits(text);
+        var isUsual = isShortAscii(text);
+        this.text = isUsual ? text : RULE.check(text);
+        this.ordered = isUsual || CodePointOrder.isThatOfUnits(text);
+    }
+
+    /** Checks most keys in one pass instead of three. */
+    private static boolean isShortAscii(String text) {
+        int bits = 0;
+        for (int i = 0; i < text.length(); i++) {
+            bits |= text.charAt(i);
+        }
+        return bits < 0x80 && !text.isEmpty() && text.length() <= Limits.KEY_BYTES_MAX;
     }
 
     public String text() {

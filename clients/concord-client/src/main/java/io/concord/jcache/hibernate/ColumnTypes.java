@@ -1,0 +1,119 @@
+package io.concord.jcache.hibernate;
+
+import java.lang.reflect.Modifier;
+import java.util.AbstractMap.SimpleImmutableEntry;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.hibernate.sql.results.jdbc.internal.CachedJdbcValuesMetadata;
+import org.hibernate.type.BasicType;
+import org.hibernate.type.descriptor.converter.spi.JpaAttributeConverter;
+import org.hibernate.type.spi.TypeConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets JVMs share the results of native queries. Such a result begins with the types of its columns, which belong to one session
+ * factory, so they are stored by name. A type that Hibernate's registry lacks is a miss until this JVM has stored it once. Uses
+ * reflection, because the fields differ between versions of Hibernate. Thread-safe.
+ */
+final class ColumnTypes {
+    private static final String MARK = "concord-column-types";
+
+    /** The position of the rows among the fields of Hibernate's item. */
+    private static final int ROWS = 1;
+
+    /** The position of the types among the fields of the metadata. */
+    private static final int TYPES = 1;
+
+    private final Map<String, BasicType<?>> byName = new ConcurrentHashMap<>();
+
+    /** Returns an item of the query cache with names in place of its types. */
+    Object named(Object item) throws ReflectiveOperationException {
+        if (!(firstRow(item) instanceof CachedJdbcValuesMetadata metadata)) {
+            return item;
+        }
+        var fields = fields(metadata);
+        fields[TYPES] = Arrays.stream((BasicType<?>[]) fields[TYPES])
+                .map(type -> type == null ? "" : remember(type))
+                .toArray(String[]::new);
+        return withFirstRow(item, new SimpleImmutableEntry<>(MARK, fields));
+    }
+
+    /** Reverses {@link #named}. Returns null if a type is unknown. */
+    @Nullable Object resolved(Object item, TypeConfiguration registry) throws ReflectiveOperationException {
+        if (!(firstRow(item) instanceof Map.Entry<?, ?> metadata) || !MARK.equals(metadata.getKey())) {
+            return item;
+        }
+        var fields = ((Object[]) metadata.getValue()).clone();
+        var names = (String[]) fields[TYPES];
+        var types = new BasicType<?>[names.length];
+        for (int i = 0; i < names.length; i++) {
+            if (!names[i].isEmpty()) {
+                types[i] = find(names[i], registry);
+                if (types[i] == null) {
+                    return null;
+                }
+            }
+        }
+        fields[TYPES] = types;
+        return withFirstRow(item, construct(CachedJdbcValuesMetadata.class, fields));
+    }
+
+    private String remember(BasicType<?> type) {
+        var converter = type.getValueConverter();
+        var name = String.join(
+                "|",
+                type.getJavaTypeDescriptor().getTypeName(),
+                Integer.toString(type.getJdbcType().getDefaultSqlTypeCode()),
+                type.getJavaTypeDescriptor().getClass().getName(),
+                converter instanceof JpaAttributeConverter<?, ?> own
+                        ? own.getConverterJavaType().getTypeName()
+                        : converter == null ? "" : converter.getClass().getName());
+        byName.put(name, type);
+        return name;
+    }
+
+    private @Nullable BasicType<?> find(String name, TypeConfiguration registry) {
+        if (!byName.containsKey(name)) {
+            var parts = name.split("[|]", -1);
+            var column = registry.getJdbcTypeRegistry().findDescriptor(Integer.parseInt(parts[1]));
+            registry.getJavaTypeRegistry().forEachDescriptor(java -> {
+                if (column != null && parts[3].isEmpty() && java.getTypeName().equals(parts[0])) {
+                    remember(registry.getBasicTypeRegistry().resolve(java, column));
+                }
+            });
+        }
+        return byName.get(name);
+    }
+
+    private static @Nullable Object firstRow(Object item) throws IllegalAccessException {
+        return fields(item)[ROWS] instanceof List<?> rows && !rows.isEmpty() ? rows.get(0) : null;
+    }
+
+    private static Object withFirstRow(Object item, Object first) throws ReflectiveOperationException {
+        var fields = fields(item);
+        var rows = new ArrayList<Object>((List<?>) fields[ROWS]);
+        rows.set(0, first);
+        fields[ROWS] = rows;
+        return construct(item.getClass(), fields);
+    }
+
+    private static Object[] fields(Object object) throws IllegalAccessException {
+        var values = new ArrayList<Object>();
+        for (var field : object.getClass().getDeclaredFields()) {
+            if (!Modifier.isStatic(field.getModifiers())) {
+                field.setAccessible(true);
+                values.add(field.get(object));
+            }
+        }
+        return values.toArray();
+    }
+
+    private static Object construct(Class<?> type, Object[] fields) throws ReflectiveOperationException {
+        var constructor = type.getDeclaredConstructors()[0];
+        constructor.setAccessible(true);
+        return constructor.newInstance(fields);
+    }
+}
