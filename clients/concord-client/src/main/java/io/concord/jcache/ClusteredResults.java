@@ -7,6 +7,7 @@ import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.jcache.local.ResultParts;
 import io.concord.jcache.near.NearCache;
 import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.CallerThread;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Connects the callers of cached methods to {@link ResultState}: encodes their keys and lets their threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-sealed class ClusteredResults implements CachedResults permits LocalResults {
+sealed class ClusteredResults implements CachedResults, ResultParts.Source permits LocalResults {
     private final ConcordCache<Object, Object> cache;
     final Caller steps;
     final ResultPolicy policy;
@@ -59,6 +60,11 @@ sealed class ClusteredResults implements CachedResults permits LocalResults {
         this.near = background.wiring().store().near();
         this.settled = state::isSettled;
         this.checkedType = () -> entries.checked(policy.resultType());
+    }
+
+    @Override
+    public ResultParts parts() {
+        return new ResultParts(entries, null, state);
     }
 
     Slot slot(Object key, Caller caller) {

@@ -3,6 +3,7 @@ package io.concord.jcache;
 import io.concord.core.model.Key;
 import io.concord.jcache.local.LocalEntries;
 import io.concord.jcache.local.LocalSlot;
+import io.concord.jcache.local.ResultParts;
 import io.concord.jcache.management.CacheStatistics;
 import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.ResultEntries;
@@ -28,6 +29,11 @@ final class LocalResults extends ClusteredResults {
         super(cache, entries, state);
         this.values = values;
         this.statistics = cache.open().wiring().statistics();
+    }
+
+    @Override
+    public ResultParts parts() {
+        return new ResultParts(entries, values, state);
     }
 
     @Override

@@ -24,6 +24,7 @@ final class Attempts {
     private int batchOperationsMax;
     private long batchBytesMax;
     private boolean askedForTime;
+    private boolean hasFourthLevel;
 
     Attempts(TransportSettings settings, Endpoints endpoints, Failover failover, TransportEnvironment environment) {
         this.endpoints = endpoints;
@@ -48,6 +49,7 @@ final class Attempts {
             return null;
         }
         var batch = new Batch(endpoint, batchOperationsMax, batchBytesMax);
+        batch.mixLevels(hasFourthLevel);
         if (askedForTime) {
             queue.takeInto(batch);
             if (batch.operations().isEmpty()) {
@@ -102,6 +104,12 @@ final class Attempts {
         return stamp;
     }
 
+    void raiseStamp(long seen) {
+        if (stamp != 0 && seen > stamp) {
+            stamp = seen;
+        }
+    }
+
     /** Returns whether all members are known to have stamps. A batch that asks for one never waits for a recall on the member. */
     boolean wantsStamp() {
         return stamp != 0 || metRecall;
@@ -135,6 +143,7 @@ final class Attempts {
         for (int i = 0; i < replies.size(); i++) {
             var verdict = Verdicts.reply(operations.get(i), replies.get(i), endpoint.uri());
             verdicts.add(verdict);
+            hasFourthLevel |= replies.get(i).outcome() instanceof DataOutcome.Stamped;
             if (verdict instanceof Verdict.Recalling) {
                 metRecall = true;
             } else if (isTrouble(verdict)) {
@@ -158,6 +167,7 @@ final class Attempts {
 
     /** Handles a refused batch. If it was too large, its operations are sent again, and all batches are smaller from now on. */
     private List<Verdict> refused(Batch batch, Answer.Refused refused, boolean tokenRenewed) {
+        hasFourthLevel = false;
         int operations = batch.operations().size();
         if (refused.code().equals(ErrorCode.TOO_LARGE.code()) && operations > 1) {
             batchOperationsMax = Math.max(1, Math.min(batchOperationsMax, operations / 2));

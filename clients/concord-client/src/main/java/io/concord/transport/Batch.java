@@ -23,6 +23,7 @@ final class Batch {
     private final List<Pending> operations = new ArrayList<>();
     private final List<OperationQueue.Lane> lanes = new ArrayList<>();
     private long bytes;
+    private boolean mixesLevels;
     private volatile Optional<String> token = Optional.empty();
     private volatile Generation generation = Generation.FIRST;
 
@@ -41,7 +42,7 @@ final class Batch {
         // A server of an earlier release refuses a whole batch with an operation that it does not know.
         if (!operations.isEmpty()
                 && (operations.get(0).opensCache() != pending.opensCache()
-                        || operations.get(0).needsFourthLevel() != pending.needsFourthLevel())) {
+                        || (!mixesLevels && operations.get(0).needsFourthLevel() != pending.needsFourthLevel()))) {
             return false;
         }
         bytes += size;
@@ -51,6 +52,11 @@ final class Batch {
     /** Records that operations come from this lane. */
     void from(OperationQueue.Lane lane) {
         lanes.add(lane);
+    }
+
+    /** Set it once the cluster is known to have format level 4. */
+    void mixLevels(boolean allowed) {
+        mixesLevels = allowed;
     }
 
     Endpoint endpoint() {

@@ -1,6 +1,7 @@
 package io.concord.transport;
 
 import io.concord.settings.TransportSettings;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
@@ -57,21 +58,31 @@ final class Dispatcher implements AutoCloseable {
         return failover;
     }
 
-    /** Queues an operation. Its stage fails at once if a limit is reached or the connection is closed. */
-    void submit(Pending pending) {
-        pending.submittedIn(exchange.cluster().current());
-        Optional<Failure> refusal;
-        boolean sendsNow;
+    /** Queues operations. The stage of one fails at once if a limit is reached or the connection is closed. */
+    void submit(Pending... operations) {
+        var refusals = new HashMap<Pending, Failure>();
+        boolean sendsNow = false;
         synchronized (lock) {
-            refusal = closed
-                    ? Optional.of(Failure.unavailable(pending.describe() + " was not sent: the connection is closed"))
-                    : queue.add(pending, now());
-            sendsNow = refusal.isEmpty() && added(pending);
+            for (var pending : operations) {
+                pending.submittedIn(exchange.cluster().current());
+                var refusal = closed
+                        ? Optional.of(
+                                Failure.unavailable(pending.describe() + " was not sent: the connection is closed"))
+                        : queue.add(pending, now());
+                refusal.ifPresent(failure -> refusals.put(pending, failure));
+                sendsNow |= refusal.isEmpty() && added(pending);
+            }
         }
-        if (refusal.isPresent()) {
-            pending.stage().completeExceptionally(environment.exceptions().apply(refusal.get()));
-        } else if (sendsNow) {
+        if (sendsNow) {
             sendReady();
+        }
+        refusals.forEach((pending, failure) ->
+                pending.stage().completeExceptionally(environment.exceptions().apply(failure)));
+    }
+
+    void raiseStamp(long seen) {
+        synchronized (lock) {
+            attempts.raiseStamp(seen);
         }
     }
 

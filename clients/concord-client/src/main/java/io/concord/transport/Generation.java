@@ -25,7 +25,7 @@ record Generation(int number, String clusterId) {
         return clusterStamp == 0 ? 0 : clusterStamp + ((long) number << STAMP_BITS);
     }
 
-    private long clusterStamp(long clientStamp) {
+    long clusterStamp(long clientStamp) {
         return Math.max(OUTDATED_STAMP, clientStamp - ((long) number << STAMP_BITS));
     }
 

@@ -6,6 +6,8 @@ import io.concord.core.operation.Hold;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.jcache.local.Subscription;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.EmbeddedAddress;
 import io.concord.spi.EmbeddedLink;
@@ -13,6 +15,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,10 @@ public final class HttpStoreConnection implements StoreConnection {
     private final TransportEnvironment environment;
     private final Set<WatchStream> watches = ConcurrentHashMap.newKeySet();
     private final @Nullable EmbeddedLink link;
+    // Justification: each connection has its own, and removes the value after each use.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable List<Pending>> heldBack = new ThreadLocal<>();
+
     private volatile boolean closed;
 
     private HttpStoreConnection(
@@ -116,7 +124,38 @@ public final class HttpStoreConnection implements StoreConnection {
 
     @Override
     public CompletionStage<Outcome> changes(BatchOperation.Changes changes) {
-        return loans.send(Pending.of(changes), changes.renews() ? LoanRequests.HOLD_NANOS : LoanRequests.TIMEOUT_NANOS);
+        var generation = http.cluster().current();
+        return loans.send(Pending.of(changes), changes.renews() ? LoanRequests.HOLD_NANOS : LoanRequests.TIMEOUT_NANOS)
+                .whenComplete((outcome, failure) -> {
+                    if (outcome instanceof BatchOutcome.Changed changed) {
+                        dispatcher.raiseStamp(generation.clientStamp(changed.stamp()));
+                    }
+                });
+    }
+
+    @Override
+    public <T> T together(Supplier<T> step) {
+        if (heldBack.get() != null) {
+            return step.get();
+        }
+        var operations = new ArrayList<Pending>();
+        heldBack.set(operations);
+        try {
+            return step.get();
+        } finally {
+            heldBack.remove();
+            dispatcher.submit(operations.toArray(Pending[]::new));
+        }
+    }
+
+    @Override
+    public String clusterId() {
+        return http.cluster().current().clusterId();
+    }
+
+    @Override
+    public long clusterStamp(long clientStamp) {
+        return http.cluster().current().clusterStamp(clientStamp);
     }
 
     @Override
@@ -242,7 +281,12 @@ public final class HttpStoreConnection implements StoreConnection {
 
     private CompletionStage<Reply> submit(Pending pending) {
         leaderSearch.onOperation();
-        dispatcher.submit(pending);
+        var group = heldBack.get();
+        if (group == null) {
+            dispatcher.submit(pending);
+        } else {
+            group.add(pending);
+        }
         return pending.stage();
     }
 }

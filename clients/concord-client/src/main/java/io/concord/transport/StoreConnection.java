@@ -10,6 +10,7 @@ import io.concord.spi.EmbeddedLink;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * A connection to a cluster, shared by the caches of a manager. Thread-safe. No method waits for the cluster. Operations on one
@@ -70,6 +71,21 @@ public interface StoreConnection extends AutoCloseable {
     /** Like {@link #hold}, for a subscriber's renewal or its waiting request. */
     default CompletionStage<Outcome> changes(BatchOperation.Changes changes) {
         return read(changes).thenApply(Reply::outcome);
+    }
+
+    /** Runs a step, and only then sends its operations, in as few batches as possible. The step must not wait for them. */
+    default <T> T together(Supplier<T> step) {
+        return step.get();
+    }
+
+    /** Returns the id of the present cluster, as far as it is known. */
+    default String clusterId() {
+        return "";
+    }
+
+    /** The inverse of {@link #clientStamp}. A stamp of an earlier cluster precedes all invalidations. */
+    default long clusterStamp(long clientStamp) {
+        return clientStamp;
     }
 
     /** Converts a stamp in an outcome of the present cluster, so that it compares with {@link #stamp}. */

@@ -1,84 +1,196 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.Outage;
+import io.concord.transport.StoreConnection;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.hibernate.SessionFactory;
+import org.hibernate.SessionFactoryObserver;
 import org.hibernate.boot.Metadata;
+import org.hibernate.cache.cfg.spi.CollectionDataCachingConfig;
 import org.hibernate.cache.cfg.spi.DomainDataCachingConfig;
 import org.hibernate.cache.cfg.spi.DomainDataRegionBuildingContext;
 import org.hibernate.cache.cfg.spi.DomainDataRegionConfig;
+import org.hibernate.cache.cfg.spi.EntityDataCachingConfig;
+import org.hibernate.cache.cfg.spi.NaturalIdDataCachingConfig;
+import org.hibernate.cache.jcache.internal.JCacheAccessImpl;
 import org.hibernate.cache.jcache.internal.JCacheRegionFactory;
+import org.hibernate.cache.spi.CacheTransactionSynchronization;
+import org.hibernate.cache.spi.DomainDataRegion;
 import org.hibernate.cache.spi.RegionFactory;
-import org.hibernate.cache.spi.access.AccessType;
+import org.hibernate.cache.spi.access.CollectionDataAccess;
+import org.hibernate.cache.spi.access.EntityDataAccess;
+import org.hibernate.cache.spi.access.NaturalIdDataAccess;
+import org.hibernate.cache.spi.support.DomainDataRegionTemplate;
 import org.hibernate.cache.spi.support.DomainDataStorageAccess;
 import org.hibernate.cache.spi.support.StorageAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
-/** Hibernate's regions for JCache, with a {@link MappedStorage} if the provider is Concord. Other providers are used unchanged. */
+/** Hibernate's regions for JCache, with Concord's own access classes if the provider is Concord. Other providers are used unchanged. */
 // Justification: Hibernate's services are Serializable in name only.
 @SuppressWarnings("serial")
 public class ConcordRegionFactory extends JCacheRegionFactory {
+    /** How long a start or a stop waits for the cluster. */
+    private static final long PATIENCE_SECONDS = 5;
+
+    private final Outage outage = new Outage(() -> ((ConcordCaches) getCacheManager()).pingAsync());
+    private final Map<Object, RegionCache> regions = new ConcurrentHashMap<>();
     private volatile @Nullable Fingerprints fingerprints;
+    private volatile @Nullable String database;
+    private volatile @Nullable UUID queryLabel;
+    private volatile @Nullable RegionCache tables;
+    private volatile @Nullable StoreConnection connection;
 
     static RegionFactory insteadOf(RegionFactory chosen) {
         return chosen.getClass() == JCacheRegionFactory.class ? new ConcordRegionFactory() : chosen;
     }
 
     /** Sets the mapping. Hibernate creates the default query region before that, and the other regions afterwards. */
-    void use(Metadata metadata) {
-        if (isConcord()) {
-            fingerprints = new Fingerprints(metadata);
+    void use(Metadata metadata, SessionFactoryImplementor sessions) {
+        if (!isConcord()) {
+            return;
         }
+        fingerprints = new Fingerprints(metadata);
+        database = DatabaseIdentity.of(sessions);
+        queryLabel = label(required(fingerprints).ofAll());
+        sessions.addObserver(new SessionFactoryObserver() {
+            /** A transaction that began before a region was open could not fill it. */
+            @Override
+            public void sessionFactoryCreated(SessionFactory factory) {
+                awaitEach(region -> region.requests.open().whenComplete((open, failure) -> {
+                    if (failure != null) {
+                        region.policy.notStored(failure);
+                    }
+                }));
+            }
+        });
+    }
+
+    private void awaitEach(Function<RegionCache, CompletionStage<?>> work) {
+        CompletableFuture.allOf(regions.values().stream()
+                        .map(region -> work.apply(region).toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((done, failure) -> true)
+                .completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     private boolean isConcord() {
         return getCacheManager() instanceof ConcordCaches;
     }
 
-    private Fingerprints fingerprints() {
+    private static <T> T required(@Nullable T fromExtension) {
         return Objects.requireNonNull(
-                fingerprints, "Hibernate has not found the services in Concord's jar; see docs/caches/hibernate.md");
+                fromExtension, "Hibernate has not found the services in Concord's jar; see docs/caches/hibernate.md");
+    }
+
+    private UUID label(UUID mapping) {
+        return UUID.nameUUIDFromBytes((mapping + " " + database).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private RegionCache open(StorageAccess ofJCache, Supplier<UUID> label, boolean evictable) {
+        var cache = (ConcordCache<?, ?>) ((JCacheAccessImpl) ofJCache).getUnderlyingCache();
+        cache.useForResults(Eviction.UNSET, evictable);
+        var region = new RegionCache(cache, outage, label);
+        connection = region.requests.connection();
+        return region;
+    }
+
+    private RegionCache cacheOf(DomainDataRegionConfig config, DomainDataRegionBuildingContext context) {
+        if (!regions.containsKey(config)) {
+            var roles = Stream.of(
+                            config.getEntityCaching(), config.getCollectionCaching(), config.getNaturalIdCaching())
+                    .<DomainDataCachingConfig>flatMap(List::stream)
+                    .toList();
+            var label =
+                    label(required(fingerprints).ofRegion(roles, getOptions().isStructuredCacheEntriesEnabled()));
+            regions.put(config, open(super.createDomainDataStorageAccess(config, context), () -> label, true));
+        }
+        return Objects.requireNonNull(regions.get(config));
     }
 
     @Override
     protected DomainDataStorageAccess createDomainDataStorageAccess(
-            DomainDataRegionConfig region, DomainDataRegionBuildingContext context) {
-        var storage = super.createDomainDataStorageAccess(region, context);
-        if (!isConcord()) {
-            return storage;
-        }
-        var roles = Stream.of(region.getEntityCaching(), region.getCollectionCaching(), region.getNaturalIdCaching())
-                .<DomainDataCachingConfig>flatMap(List::stream)
-                .toList();
-        var fingerprint = fingerprints()
-                .ofRegion(
-                        roles,
-                        context.getSessionFactory().getSessionFactoryOptions().isStructuredCacheEntriesEnabled());
-        return new MappedStorage(storage, () -> fingerprint, readWriteKeys(roles));
-    }
-
-    /** Roles with different strategies can share a region. The text of a key begins with its role. */
-    private static Predicate<Object> readWriteKeys(List<DomainDataCachingConfig> roles) {
-        var prefixes = roles.stream()
-                .filter(role -> role.getAccessType() == AccessType.READ_WRITE)
-                .map(role -> role.getNavigableRole().getFullPath() + "#")
-                .toList();
-        return prefixes.size() == roles.size()
-                ? key -> true
-                : key -> prefixes.stream().anyMatch(key.toString()::startsWith);
+            DomainDataRegionConfig config, DomainDataRegionBuildingContext context) {
+        return isConcord()
+                ? new RegionStorage(cacheOf(config, context))
+                : super.createDomainDataStorageAccess(config, context);
     }
 
     @Override
-    protected StorageAccess createQueryResultsRegionStorageAccess(String region, SessionFactoryImplementor sessions) {
-        var storage = super.createQueryResultsRegionStorageAccess(region, sessions);
-        return isConcord() ? new MappedStorage(storage, () -> fingerprints().ofAll(), key -> false) : storage;
+    public DomainDataRegion buildDomainDataRegion(
+            DomainDataRegionConfig config, DomainDataRegionBuildingContext context) {
+        if (!isConcord()) {
+            return super.buildDomainDataRegion(config, context);
+        }
+        var storage = createDomainDataStorageAccess(config, context);
+        var cache = cacheOf(config, context);
+        return new DomainDataRegionTemplate(config, this, storage, getImplicitCacheKeysFactory(), context) {
+            @Override
+            public EntityDataAccess generateEntityAccess(EntityDataCachingConfig role) {
+                return new EntityAccess(this, cache, role);
+            }
+
+            @Override
+            public CollectionDataAccess generateCollectionAccess(CollectionDataCachingConfig role) {
+                return new CollectionAccess(this, cache, role);
+            }
+
+            @Override
+            public NaturalIdDataAccess generateNaturalIdAccess(NaturalIdDataCachingConfig role) {
+                return new NaturalIdAccess(this, cache, role);
+            }
+        };
+    }
+
+    @Override
+    protected StorageAccess createTimestampsRegionStorageAccess(String name, SessionFactoryImplementor sessions) {
+        var storage = super.createTimestampsRegionStorageAccess(name, sessions);
+        if (!isConcord()) {
+            return storage;
+        }
+        var region = regions.computeIfAbsent(name, same -> open(storage, () -> required(queryLabel), false));
+        tables = region;
+        return new TableStorage(region);
+    }
+
+    @Override
+    protected StorageAccess createQueryResultsRegionStorageAccess(String name, SessionFactoryImplementor sessions) {
+        var storage = super.createQueryResultsRegionStorageAccess(name, sessions);
+        return isConcord()
+                ? new QueryStorage(
+                        regions.computeIfAbsent(name, same -> open(storage, () -> required(queryLabel), true)),
+                        Objects.requireNonNull(tables))
+                : storage;
+    }
+
+    @Override
+    public CacheTransactionSynchronization createTransactionContext(SharedSessionContractImplementor session) {
+        var used = connection;
+        return used == null ? super.createTransactionContext(session) : new TransactionContext(session, used);
     }
 
     @Override
     protected void releaseFromUse() {
+        if (!getCacheManager().isClosed()) {
+            awaitEach(RegionCache::flush);
+        }
+        regions.clear();
         if (!isConcord() || !getCacheManager().getProperties().containsKey(ConcordCaches.OWNER)) {
             super.releaseFromUse();
         }

@@ -44,7 +44,7 @@ public final class HibernateExtension implements ServiceContributor, Integrator 
         if (APPLIES
                 && sessions.getServiceRegistry().getService(RegionFactory.class)
                         instanceof ConcordRegionFactory regions) {
-            regions.use(metadata);
+            regions.use(metadata, sessions);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.concord.jcache.local;
 
+import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.protocol.batch.BatchOutcome;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalCache implements NearCacheStatistics {
     /** The fingerprint that every change in the cache invalidates. */
-    static final int ANY_KEY = 0;
+    public static final int ANY_KEY = 0;
 
     /** The fingerprint that all tagged values share. */
     static final int ANY_TAG = 1;
@@ -82,6 +83,11 @@ public final class LocalCache implements NearCacheStatistics {
 
     boolean isInvalidatedSince(int fingerprint, long since) {
         return Math.max(allInvalidated, invalidated.get(bucket(fingerprint))) > since;
+    }
+
+    /** Returns whether a change of this key refuses only the loads that every change refuses. */
+    public static boolean causesNoCollision(Key key) {
+        return bucket(key.fingerprint()) == ANY_KEY;
     }
 
     private static int bucket(int fingerprint) {

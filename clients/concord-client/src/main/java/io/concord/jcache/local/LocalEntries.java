@@ -108,6 +108,11 @@ public final class LocalEntries implements ResultStore {
         return entry == null ? null : entry.value();
     }
 
+    /** Considers the invalidations that are applied. May say yes for an unchanged key. */
+    public boolean isInvalidatedSince(int fingerprint, long stamp) {
+        return cache.isInvalidatedSince(fingerprint, stamp);
+    }
+
     public boolean isEmpty() {
         return cache.localEntries() == 0;
     }

@@ -135,6 +135,11 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         });
     }
 
+    /** Stores a loaded value instead of an older one, unless the key was invalidated after the stamp. */
+    public boolean replace(Object value, long stamp) {
+        return entries.keep(named, value, Tags.NONE, stamp, true);
+    }
+
     private boolean keep(Object value, Tags tags, Stamped evicted) {
         return evicted.stamp() != 0 && entries.keep(named, value, tags, evicted.stamp(), true);
     }

@@ -315,8 +315,7 @@ public record EntryStore<K, V>(
          *     the answer. An interrupted caller does not wait for the answer, and its next read must reach the cluster after the
          *     change
          */
-        private <R> CompletionStage<R> write(
-                DataOperation.Change change, Runnable forget, Function<Outcome, R> result) {
+        <R> CompletionStage<R> write(DataOperation.Change change, Runnable forget, Function<Outcome, R> result) {
             return store.opening
                     .whenOpen(() -> submitted(change, forget), ifEmpty(change))
                     .thenApplyAsync(reply -> result.apply(reply.outcome()), where);

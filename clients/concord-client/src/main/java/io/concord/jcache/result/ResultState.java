@@ -77,6 +77,11 @@ public final class ResultState {
         return unsettled.isEmpty();
     }
 
+    /** Returns whether failed evictions wait to be resent, or a clear is under way. */
+    public boolean owesEvictions() {
+        return !unsettled.isSettled(Scope.ALL);
+    }
+
     /** Returns whether a copy of the entry in memory may be used. */
     public boolean isSettled(Key name) {
         return unsettled.isEmpty() || unsettled.isSettled(new Scope.One(name));
@@ -288,7 +293,8 @@ public final class ResultState {
                 () -> change(scope, () -> discardUnless(false, scope)));
     }
 
-    private <T> CompletionStage<T> change(Scope scope, Supplier<CompletionStage<T>> write) {
+    /** Runs a write that invalidates the scope. If it fails, the old values go as soon as possible. */
+    public <T> CompletionStage<T> change(Scope scope, Supplier<CompletionStage<T>> write) {
         loads.overtake(scope);
         store.forget(scope);
         return unsettled.track(

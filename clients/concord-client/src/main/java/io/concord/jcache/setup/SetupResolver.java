@@ -77,7 +77,7 @@ public final class SetupResolver {
     public synchronized void addEviction(Eviction eviction, boolean ifEmpty) {
         var given = !eviction.equals(Eviction.UNSET);
         if (given || ifEmpty) {
-            ofFramework = eviction;
+            ofFramework = given ? eviction : ofFramework;
             evictableIfEmpty = ifEmpty && !isIrreplaceable();
         }
         if (given && isIrreplaceable()) {

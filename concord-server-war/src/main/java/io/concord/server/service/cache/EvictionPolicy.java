@@ -1,6 +1,7 @@
 package io.concord.server.service.cache;
 
 import io.concord.core.command.Command;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
@@ -136,6 +137,7 @@ public final class EvictionPolicy {
         boolean mayRecall = earlier.stream().noneMatch(key -> view.loans().isRecalled(name, key));
         var sampled = sample(
                         view.range(cache.namespace(), KeyRange.ALL), Math.max(SAMPLES_MIN, count * SAMPLES_PER_VICTIM))
+                .filter(entry -> !entry.key().text().startsWith(CacheKeys.MARK_PREFIX))
                 .filter(entry -> mayRecall || !view.loans().isLent(name, entry.key()))
                 .map(entry -> new Candidate(entry, popularity.of(entry.key())))
                 .sorted(Candidate.WORST_FIRST)

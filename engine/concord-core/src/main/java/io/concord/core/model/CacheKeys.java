@@ -15,6 +15,9 @@ public final class CacheKeys {
             .mapToObj(type -> KeyRange.prefix((char) type + ":"))
             .toList();
 
+    /** Begins the plain keys of <i>marks</i>. A mark names the keys whose rows are being committed. It expires, but is not evicted. */
+    public static final String MARK_PREFIX = "concord-changing/";
+
     private CacheKeys() {}
 
     public static boolean contains(Key key) {

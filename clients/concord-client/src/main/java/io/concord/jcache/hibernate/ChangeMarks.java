@@ -1,0 +1,121 @@
+package io.concord.jcache.hibernate;
+
+import io.concord.core.model.CacheKeys;
+import io.concord.core.model.Expiry;
+import io.concord.core.model.Key;
+import io.concord.core.operation.DataOutcome;
+import io.concord.jcache.local.LocalCache;
+import io.concord.jcache.operation.RowRequests;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The marks of one region. A transaction marks its keys, evicts them, commits, and evicts them again. No load stores a marked key, so
+ * no old row stays if the JVM dies after its commit. Each mark is an entry of its own, which expires by the cluster's time. Thread-safe.
+ */
+final class ChangeMarks {
+    static final String ALL = "*";
+
+    /** As long as Hibernate's soft locks. */
+    private static final long LIFE_MILLIS = 60_000;
+
+    /** After this time, a mark from before a load may have expired. The other half of its life is for the database's commit. */
+    private static final long TRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(LIFE_MILLIS / 2);
+
+    private static final String PREFIX = CacheKeys.MARK_PREFIX + UUID.randomUUID() + "/";
+    private static final AtomicLong NUMBERS = new AtomicLong();
+
+    private final RowRequests requests;
+
+    /** Names are reused, because each one takes a place in the cluster's table of invalidations. */
+    private final Deque<Key> freeNames = new ConcurrentLinkedDeque<>();
+
+    private volatile @Nullable Snapshot latest;
+    private @Nullable Reading reading;
+
+    private record Reading(Start sent, CompletableFuture<Snapshot> answer) {}
+
+    /**
+     * The marks after a stamp. A key that was marked later was also evicted later.
+     *
+     * @param marked decimal fingerprints, or {@link #ALL}
+     */
+    record Snapshot(Start sent, long answeredNanos, Set<String> marked) {
+        boolean isUsableFor(Start load) {
+            return answeredNanos - load.nanos() < TRUST_NANOS && !marked.contains(ALL);
+        }
+
+        boolean allows(int fingerprint, Start load) {
+            return isUsableFor(load)
+                    && (marked.isEmpty()
+                            || (fingerprint != LocalCache.ANY_KEY && !marked.contains(Integer.toString(fingerprint))));
+        }
+
+        /** Returns the stamp with which an allowed load is stored. */
+        long stampFor(Start load) {
+            return Math.min(sent.stamp(), load.stamp());
+        }
+    }
+
+    ChangeMarks(RowRequests requests) {
+        this.requests = requests;
+    }
+
+    @Nullable Snapshot latest() {
+        return latest;
+    }
+
+    /** Completes with the best snapshot for a load. Sends at most one request for all loads of a transaction. */
+    synchronized CompletableFuture<Snapshot> snapshotFor(Start load) {
+        var now = new Start(requests.connection().stamp(), requests.connection().nanoTime());
+        var known = latest;
+        if (known != null
+                && ((known.marked().isEmpty() && known.sent().stamp() >= load.stamp())
+                        || now.nanos() - load.nanos() >= TRUST_NANOS)) {
+            return CompletableFuture.completedFuture(known);
+        }
+        if (reading == null || reading.sent().nanos() - load.nanos() < 0) {
+            reading = new Reading(
+                    now,
+                    requests.texts(CacheKeys.MARK_PREFIX)
+                            .thenApply(texts -> remember(now, texts.orElse(List.of(ALL))))
+                            .toCompletableFuture());
+        }
+        return reading.answer();
+    }
+
+    private Snapshot remember(Start sent, List<String> texts) {
+        var marked = texts.stream().flatMap(text -> Stream.of(text.split(" "))).collect(Collectors.toSet());
+        var snapshot = new Snapshot(sent, requests.connection().nanoTime(), marked);
+        latest = snapshot;
+        return snapshot;
+    }
+
+    Key takeName() {
+        var name = freeNames.poll();
+        while (name == null || !LocalCache.causesNoCollision(name)) {
+            name = new Key(PREFIX + NUMBERS.incrementAndGet());
+        }
+        return name;
+    }
+
+    /** Completes with the revision of the mark. */
+    CompletionStage<Long> set(Key name, Stream<String> marked) {
+        return requests.put(name, marked.collect(Collectors.joining(" ")), Expiry.after(LIFE_MILLIS))
+                .thenApply(DataOutcome.Stamped::revision);
+    }
+
+    CompletionStage<?> remove(Key name) {
+        return requests.delete(name).thenRun(() -> freeNames.push(name));
+    }
+}

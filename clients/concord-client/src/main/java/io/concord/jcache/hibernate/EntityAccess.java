@@ -1,0 +1,69 @@
+package io.concord.jcache.hibernate;
+
+import org.hibernate.cache.cfg.spi.EntityDataCachingConfig;
+import org.hibernate.cache.spi.access.AccessType;
+import org.hibernate.cache.spi.access.EntityDataAccess;
+import org.hibernate.cache.spi.access.SoftLock;
+import org.hibernate.cache.spi.support.DomainDataRegionTemplate;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.persister.entity.EntityPersister;
+
+/** The access to one hierarchy of entities. */
+final class EntityAccess extends RowAccess implements EntityDataAccess {
+    // Justification: the comparator has a raw type in Hibernate 6.
+    @SuppressWarnings("unchecked")
+    EntityAccess(DomainDataRegionTemplate region, RegionCache cache, EntityDataCachingConfig config) {
+        super(
+                region,
+                cache,
+                config.getAccessType(),
+                config.getVersionComparatorAccess() == null
+                        ? null
+                        : config.getVersionComparatorAccess().get());
+    }
+
+    @Override
+    public Object generateCacheKey(Object id, EntityPersister root, SessionFactoryImplementor factory, String tenant) {
+        return keys.createEntityKey(id, root, factory, tenant);
+    }
+
+    @Override
+    public Object getCacheKeyId(Object key) {
+        return keys.getEntityId(key);
+    }
+
+    @Override
+    public boolean insert(SharedSessionContractImplementor session, Object key, Object value, Object version) {
+        return written(session, key);
+    }
+
+    @Override
+    public boolean afterInsert(SharedSessionContractImplementor session, Object key, Object value, Object version) {
+        return committed(session, key, value, version);
+    }
+
+    @Override
+    public boolean update(
+            SharedSessionContractImplementor session,
+            Object key,
+            Object value,
+            Object version,
+            Object previousVersion) {
+        if (getAccessType() == AccessType.READ_ONLY) {
+            throw new UnsupportedOperationException("an entity that is cached as READ_ONLY cannot be updated");
+        }
+        return written(session, key);
+    }
+
+    @Override
+    public boolean afterUpdate(
+            SharedSessionContractImplementor session,
+            Object key,
+            Object value,
+            Object version,
+            Object previousVersion,
+            SoftLock lock) {
+        return committed(session, key, value, version);
+    }
+}

@@ -1,0 +1,61 @@
+package io.concord.jcache.hibernate;
+
+import org.hibernate.cache.cfg.spi.NaturalIdDataCachingConfig;
+import org.hibernate.cache.spi.access.NaturalIdDataAccess;
+import org.hibernate.cache.spi.access.SoftLock;
+import org.hibernate.cache.spi.support.DomainDataRegionTemplate;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.persister.entity.EntityPersister;
+import org.jspecify.annotations.Nullable;
+
+/** The access to the natural ids of one hierarchy of entities. */
+final class NaturalIdAccess extends RowAccess implements NaturalIdDataAccess {
+    NaturalIdAccess(DomainDataRegionTemplate region, RegionCache cache, NaturalIdDataCachingConfig config) {
+        super(region, cache, config.getAccessType(), null);
+    }
+
+    /** Hibernate asks for the natural id of each loaded row before it stores it. That is not worth a round trip. */
+    @Override
+    public @Nullable Object get(SharedSessionContractImplementor session, Object key) {
+        boolean precedesFill = cache.local() == null
+                && StackWalker.getInstance()
+                        .walk(frames -> frames.limit(6)
+                                .anyMatch(frame -> frame.getMethodName().equals("manageSharedResolution")));
+        return precedesFill ? null : super.get(session, key);
+    }
+
+    @Override
+    public Object generateCacheKey(Object naturalId, EntityPersister root, SharedSessionContractImplementor session) {
+        return keys.createNaturalIdKey(naturalId, root, session);
+    }
+
+    @Override
+    public Object getNaturalIdValues(Object key) {
+        return keys.getNaturalIdValues(key);
+    }
+
+    @Override
+    public boolean insert(SharedSessionContractImplementor session, Object key, Object id) {
+        return written(session, key);
+    }
+
+    @Override
+    public boolean afterInsert(SharedSessionContractImplementor session, Object key, Object id) {
+        return committed(session, key, id, null);
+    }
+
+    @Override
+    public boolean update(SharedSessionContractImplementor session, Object key, Object id) {
+        return written(session, key);
+    }
+
+    @Override
+    public boolean afterUpdate(SharedSessionContractImplementor session, Object key, Object id, SoftLock lock) {
+        return committed(session, key, id, null);
+    }
+
+    @Override
+    public void evict(Object key) {
+        evictAfterCommit(key);
+    }
+}

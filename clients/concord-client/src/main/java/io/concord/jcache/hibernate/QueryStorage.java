@@ -1,0 +1,88 @@
+package io.concord.jcache.hibernate;
+
+import io.concord.jcache.local.LocalCache;
+import io.concord.transport.StoreConnection;
+import java.util.Arrays;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import org.hibernate.cache.spi.QueryKey;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results of queries. An entry is an array of Hibernate's item, the cluster's id, the stamp of the load, and the tables that were
+ * being changed then. The result is valid while none of its tables is among these, or was invalidated after that stamp.
+ */
+final class QueryStorage extends RegionStorage {
+    private final RegionCache tables;
+    private final StoreConnection connection;
+
+    QueryStorage(RegionCache region, RegionCache tables) {
+        super(region);
+        this.tables = tables;
+        this.connection = region.requests.connection();
+    }
+
+    private Object key(Object key) {
+        return key instanceof QueryKey query ? StableKeys.ofQuery(query) : key;
+    }
+
+    @Override
+    public @Nullable Object getFromCache(Object key, SharedSessionContractImplementor session) {
+        var context = TransactionContext.of(session);
+        var stored = region.get(key(key));
+        context.queryStamp = connection.stamp();
+        if (!(stored instanceof Object[] entry)
+                || !entry[1].equals(connection.clusterId())
+                || tables.policy.isOffline()) {
+            return null;
+        }
+        // Taken before the invalidations are read, because a resent eviction can arrive in between.
+        boolean owesEvictions = tables.owesEvictions();
+        var changed =
+                tables.policy.await(changedSince(connection.clientStamp((Long) entry[2])), "reads from the database");
+        if (changed == null || owesEvictions || !entry[1].equals(connection.clusterId())) {
+            return null;
+        }
+        var marked = Arrays.asList((String[]) entry[3]);
+        context.outdatesQuery = table -> {
+            int fingerprint = tables.name(table).fingerprint();
+            return tables.isBypassed(table)
+                    || changed.test(fingerprint)
+                    || marked.contains(Integer.toString(fingerprint));
+        };
+        return entry[0];
+    }
+
+    private CompletionStage<IntPredicate> changedSince(long stamp) {
+        var local = tables.local();
+        return local == null
+                ? tables.requests.changedSince(stamp)
+                : local.whenValid()
+                        .thenApply(valid -> fingerprint -> !valid || local.isInvalidatedSince(fingerprint, stamp));
+    }
+
+    @Override
+    public void putIntoCache(Object key, Object item, SharedSessionContractImplementor session) {
+        if (tables.requests.isTooOld()) {
+            region.policy.warnOnce(
+                    "caches no queries until the cluster is upgraded and 'concord upgrade finish' has run");
+            return;
+        }
+        var context = TransactionContext.of(session);
+        var start = context.startOfLoad();
+        var marks = region.policy.isOffline() ? null : tables.marksFor(LocalCache.ANY_KEY, start);
+        if (marks != null && marks.isUsableFor(start)) {
+            var uncommitted = tables.changing().stream()
+                    .map(table -> Integer.toString(tables.name(table).fingerprint()));
+            Object[] entry = {
+                item,
+                connection.clusterId(),
+                connection.clusterStamp(marks.stampFor(start)),
+                Stream.concat(marks.marked().stream(), uncommitted).toArray(String[]::new)
+            };
+            region.store(key(key), entry, null, Math.max(start.stamp(), context.queryStamp));
+        }
+    }
+}

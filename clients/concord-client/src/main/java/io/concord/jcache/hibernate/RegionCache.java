@@ -1,0 +1,234 @@
+package io.concord.jcache.hibernate;
+
+import io.concord.core.model.Key;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.Outage;
+import io.concord.jcache.api.UnavailableException;
+import io.concord.jcache.codec.Labelled;
+import io.concord.jcache.local.LocalCache;
+import io.concord.jcache.local.LocalEntries;
+import io.concord.jcache.local.ResultParts;
+import io.concord.jcache.operation.RowRequests;
+import io.concord.jcache.result.Scope;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cache of one region, with local or shared values. A value carries the label of its mapping and database, and a value with
+ * another label is a miss. Keys have no label, so all releases of an application evict the same entries. Thread-safe.
+ */
+final class RegionCache {
+    /** Stands for all keys. */
+    static final Object ALL = new Object();
+
+    final RegionPolicy policy;
+    final RowRequests requests;
+    final ChangeMarks marks;
+    private final CachedResults results;
+    private final ResultParts parts;
+    private final BackgroundFills fills;
+    private final Supplier<UUID> sharedLabel;
+
+    /** Local values can refer to their session factory. */
+    private final UUID localLabel = UUID.randomUUID();
+
+    /** Counts the open transactions that have changed a key. They must neither read its entry nor store their uncommitted row. */
+    private final Map<Object, Integer> changing = new ConcurrentHashMap<>();
+
+    RegionCache(ConcordCache<?, ?> cache, Outage outage, Supplier<UUID> sharedLabel) {
+        this.policy = new RegionPolicy(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage);
+        this.results = cache.results(policy);
+        this.parts = ResultParts.of(results);
+        this.requests = new RowRequests(parts.shared());
+        this.marks = new ChangeMarks(requests);
+        this.fills = new BackgroundFills(requests, policy, this::name);
+        this.sharedLabel = sharedLabel;
+    }
+
+    /** Returns null while the values are shared. */
+    @Nullable LocalEntries local() {
+        return results.isLocal() ? parts.local() : null;
+    }
+
+    /** @throws UnsupportedKeyException if the key cannot have a shared entry */
+    Key name(Object key) {
+        return ((Scope.One) parts.shared().slot(key, requests::execute, null).scope()).name();
+    }
+
+    /** Returns all names that any JVM may have for a key. */
+    Set<Key> names(Object key) {
+        return parts.shared().namesToEvict(key);
+    }
+
+    void beginChange(Object key) {
+        changing.merge(key, 1, Integer::sum);
+    }
+
+    void endChange(Object key) {
+        changing.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+    }
+
+    boolean owesEvictions() {
+        return parts.state().owesEvictions();
+    }
+
+    Set<Object> changing() {
+        return changing.keySet();
+    }
+
+    /** Returns whether the key is read from the database for now. A read of the cache would be wrong, or wait for a write. */
+    boolean isBypassed(Object key) {
+        return policy.isOffline()
+                || (!changing.isEmpty() && (changing.containsKey(key) || changing.containsKey(ALL)))
+                || (!parts.state().isSettled() && !names(key).stream().allMatch(parts.state()::isSettled));
+    }
+
+    @Nullable Object get(Object key) {
+        if (isBypassed(key)) {
+            parts.shared().count(false, System.nanoTime());
+            return null;
+        }
+        var stored = fills.isQueued(key) ? queued(key) : results.get(key);
+        var value = ownValue(stored);
+        if (value == null) {
+            fills.forget(key);
+        }
+        return value;
+    }
+
+    /** A read of the entry would wait for its fill. */
+    private @Nullable Object queued(Object key) {
+        long since = System.nanoTime();
+        var value = fills.find(key);
+        if (value == null && !fills.isQueued(key)) {
+            return results.get(key);
+        }
+        parts.shared().count(value != null, since);
+        return value;
+    }
+
+    private @Nullable Object ownValue(@Nullable Object stored) {
+        return stored instanceof Labelled labelled
+                        && (labelled.label().equals(localLabel)
+                                || labelled.label().equals(sharedLabel.get()))
+                ? labelled.value()
+                : null;
+    }
+
+    /**
+     * Stores a loaded value, unless its key has changed since the start or is marked. Returns false if it was certainly not stored.
+     *
+     * @param replaces tests a value that is cached already
+     */
+    boolean fill(Object key, Object value, @Nullable Object version, Start start, Predicate<Object> replaces) {
+        var local = local();
+        if (local == null) {
+            return !fills.isPresent(key, version, start.nanos())
+                    && !isBypassed(key)
+                    && share(key, value, version, start, marks.snapshotFor(start), replaces);
+        }
+        var cached = ownValue(local.find(key));
+        if ((cached != null && !replaces.test(cached)) || isBypassed(key)) {
+            return false;
+        }
+        var slot = local.slot(key, requests::execute, parts.state());
+        int fingerprint = slot.named().isExact() ? slot.named().name().fingerprint() : LocalCache.ANY_KEY;
+        var snapshot = slot.isInvalidatedSince(start.stamp()) ? null : marksFor(fingerprint, start);
+        return snapshot != null
+                && snapshot.allows(fingerprint, start)
+                && slot.replace(new Labelled(value, localLabel), snapshot.stampFor(start));
+    }
+
+    /** Lets the next fill of the key ask the cluster. */
+    void expectRefresh(Object key) {
+        fills.forget(key);
+    }
+
+    /** Returns the marks for a load, or null after a failure. A local cache asks the cluster only if the key has changed lately. */
+    ChangeMarks.@Nullable Snapshot marksFor(int fingerprint, Start start) {
+        var local = local();
+        var known = marks.latest();
+        if (local != null
+                && known != null
+                && known.allows(fingerprint, start)
+                && local.isLeased()
+                && !local.isInvalidatedSince(fingerprint, known.sent().stamp())) {
+            return known;
+        }
+        var snapshot = marks.snapshotFor(start);
+        if (local != null && !snapshot.isDone()) {
+            local.whenValid();
+        }
+        try {
+            return snapshot.join();
+        } catch (CompletionException e) {
+            policy.notStored(e);
+            return null;
+        }
+    }
+
+    /** Stores a value that no mark concerns, unless its key has changed since the stamp. */
+    void store(Object key, Object value, @Nullable Object version, long stamp) {
+        var local = local();
+        if (local != null) {
+            local.slot(key, requests::execute, parts.state()).replace(new Labelled(value, localLabel), stamp);
+        } else {
+            var start = new Start(stamp, requests.connection().nanoTime());
+            share(
+                    key,
+                    value,
+                    version,
+                    start,
+                    CompletableFuture.completedFuture(new ChangeMarks.Snapshot(start, start.nanos(), Set.of())),
+                    cached -> true);
+        }
+    }
+
+    private boolean share(
+            Object key,
+            Object value,
+            @Nullable Object version,
+            Start start,
+            CompletableFuture<ChangeMarks.Snapshot> marked,
+            Predicate<Object> replaces) {
+        return fills.add(
+                new BackgroundFills.Fill(key, new Labelled(value, sharedLabel.get()), start, marked, stored -> {
+                    var own = ownValue(stored);
+                    return own == null ? !Items.isHeldLock(stored) : replaces.test(own);
+                }),
+                version);
+    }
+
+    /** Sends a write that invalidates a key. If it fails, or is not sent in an outage, an eviction is resent later. */
+    <T> CompletableFuture<T> change(Object key, Scope scope, Supplier<CompletionStage<T>> write) {
+        fills.forget(key == ALL ? null : key);
+        if (policy.isOffline()) {
+            parts.state().evictLater(scope);
+            return CompletableFuture.failedFuture(new UnavailableException("the cluster is unavailable", null));
+        }
+        return parts.state().change(scope, write).toCompletableFuture();
+    }
+
+    CompletableFuture<?> evict(Object key) {
+        return key == ALL
+                ? change(ALL, Scope.ALL, () -> parts.shared().discard(Scope.ALL))
+                : CompletableFuture.allOf(names(key).stream()
+                        .map(name -> change(key, new Scope.One(name), () -> requests.evict(name, 0)))
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Completes when the waiting fills and evictions were sent. */
+    CompletableFuture<?> flush() {
+        return CompletableFuture.allOf(fills.flush(), results.flush().toCompletableFuture());
+    }
+}

@@ -1,0 +1,96 @@
+package io.concord.jcache.hibernate;
+
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.Outage;
+import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import java.lang.reflect.Type;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what a failure means for one region. Only an outage with {@code on-unavailable=fail} reaches the application. */
+final class RegionPolicy implements ResultPolicy {
+    private static final System.Logger LOG = System.getLogger(RegionPolicy.class.getName());
+
+    private final String region;
+    private final ResultMode mode;
+    private final Outage outage;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    RegionPolicy(String region, ResultMode wanted, Outage outage) {
+        this.region = region;
+        this.mode = wanted.needsCluster() ? wanted : new ResultMode(wanted.values(), OnUnavailable.MISS);
+        this.outage = outage;
+        if (!mode.equals(wanted)) {
+            warnOnce("uses on-unavailable=miss instead of stale: Hibernate would write old rows back");
+        }
+    }
+
+    @Override
+    public Optional<ResultMode> mode() {
+        return Optional.of(mode);
+    }
+
+    /** The label of a value replaces the check of its type. */
+    @Override
+    public @Nullable Type resultType() {
+        return null;
+    }
+
+    @Override
+    public boolean isOffline() {
+        return outage.isPresent() && !mode.needsCluster();
+    }
+
+    @Override
+    public boolean isMiss(Throwable failure) {
+        return tolerates("reads from the database", failure);
+    }
+
+    @Override
+    public void notStored(Throwable failure) {
+        tolerates("does not cache some values", failure);
+    }
+
+    /** Logs a failure with its consequence, once for each kind. Returns whether the application may continue. */
+    boolean tolerates(String consequence, Throwable failure) {
+        if (outage.explains(region, failure)) {
+            return !mode.needsCluster();
+        }
+        var cause = cause(failure);
+        if (logged.add(consequence
+                + (cause instanceof RefusedException refused
+                        ? refused.code()
+                        : cause.getClass().getName()))) {
+            warnOnce(consequence + ": " + cause);
+        }
+        return true;
+    }
+
+    void warnOnce(String fact) {
+        if (logged.add(fact)) {
+            LOG.log(System.Logger.Level.WARNING, "Hibernate's region '" + region + "' " + fact);
+        }
+    }
+
+    /** Waits for a stage, also on an interrupted thread. Returns null after a failure that is tolerated. */
+    <T> @Nullable T await(CompletionStage<T> stage, String consequence) {
+        try {
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            if (tolerates(consequence, e)) {
+                return null;
+            }
+            throw cause(e) instanceof RuntimeException unavailable ? unavailable : e;
+        }
+    }
+
+    private static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+}

@@ -1,0 +1,169 @@
+package io.concord.jcache.hibernate;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.hibernate.CacheMode;
+import org.hibernate.cache.spi.CacheKeysFactory;
+import org.hibernate.cache.spi.access.AccessType;
+import org.hibernate.cache.spi.access.SoftLock;
+import org.hibernate.cache.spi.entry.StandardCacheEntryImpl;
+import org.hibernate.cache.spi.support.AbstractCachedDomainDataAccess;
+import org.hibernate.cache.spi.support.AbstractReadWriteAccess.Item;
+import org.hibernate.cache.spi.support.DomainDataRegionTemplate;
+import org.hibernate.cache.spi.support.SimpleTimestamper;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.jspecify.annotations.Nullable;
+
+/** The access to entities, collections and natural ids, for all strategies. A load is a fill, and a change is an eviction. It takes no lock. */
+abstract class RowAccess extends AbstractCachedDomainDataAccess {
+    /** Hibernate locks a region without a session, and names the session in its next call. */
+    private static final ThreadLocal<@Nullable AtomicBoolean> DEFERRED = new ThreadLocal<>();
+
+    final RegionCache cache;
+    final CacheKeysFactory keys;
+    private final AccessType strategy;
+    private final @Nullable Comparator<Object> versions;
+
+    private record RegionLock(AtomicBoolean deferred) implements SoftLock {}
+
+    RowAccess(
+            DomainDataRegionTemplate region,
+            RegionCache cache,
+            AccessType strategy,
+            @Nullable Comparator<Object> versions) {
+        super(region, region.getCacheStorageAccess());
+        this.cache = cache;
+        this.keys = new StableKeys(region.getEffectiveKeysFactory());
+        this.strategy = strategy;
+        this.versions = versions;
+    }
+
+    @Override
+    public AccessType getAccessType() {
+        return strategy;
+    }
+
+    @Override
+    public @Nullable Object get(SharedSessionContractImplementor session, Object key) {
+        var stored = getStorageAccess().getFromCache(key, session);
+        if (stored instanceof Item item) {
+            return item.isReadable(timestamp(session)) ? item.getValue() : null;
+        }
+        return stored;
+    }
+
+    private static long timestamp(SharedSessionContractImplementor session) {
+        return session.getCacheTransactionSynchronization().getCachingTimestamp();
+    }
+
+    private Object stored(Object value, @Nullable Object version, long timestamp) {
+        return strategy == AccessType.READ_WRITE ? Items.of(value, version, timestamp) : value;
+    }
+
+    @Override
+    public boolean putFromLoad(
+            SharedSessionContractImplementor session, Object key, Object value, @Nullable Object version) {
+        return putFromLoad(session, key, value, version, false);
+    }
+
+    @Override
+    public boolean putFromLoad(
+            SharedSessionContractImplementor session,
+            Object key,
+            Object value,
+            @Nullable Object version,
+            boolean minimal) {
+        boolean refreshes = session.getCacheMode() == CacheMode.REFRESH;
+        if (refreshes) {
+            cache.expectRefresh(key);
+        }
+        long timestamp = timestamp(session);
+        return cache.fill(
+                key,
+                stored(value, version, timestamp),
+                version,
+                TransactionContext.of(session).startOfLoad(),
+                cached -> refreshes
+                        || (cached instanceof Item item
+                                ? versions != null && version != null && item.isWriteable(timestamp, version, versions)
+                                : !minimal && (cache.local() != null || differs(cached, value))));
+    }
+
+    /** A row can change outside of Hibernate. An equal one is not worth a write. */
+    private static boolean differs(Object cached, Object loaded) {
+        return cached instanceof StandardCacheEntryImpl old
+                && loaded instanceof StandardCacheEntryImpl row
+                && !Arrays.deepEquals(old.getDisassembledState(), row.getDisassembledState());
+    }
+
+    @Override
+    public @Nullable SoftLock lockItem(SharedSessionContractImplementor session, Object key, @Nullable Object version) {
+        remove(session, key);
+        return null;
+    }
+
+    @Override
+    public void unlockItem(SharedSessionContractImplementor session, Object key, @Nullable SoftLock lock) {
+        remove(session, key);
+    }
+
+    @Override
+    public void remove(SharedSessionContractImplementor session, Object key) {
+        TransactionContext.of(session).change(cache, key, change -> {
+            change.isInsert = false;
+            change.value = null;
+        });
+    }
+
+    /** Records an insert or update. Returns whether Hibernate's statistics count a put now. */
+    boolean written(SharedSessionContractImplementor session, Object key) {
+        return TransactionContext.of(session).change(cache, key, change -> change.value = null)
+                && strategy == AccessType.TRANSACTIONAL;
+    }
+
+    /** Records the committed value. Returns whether Hibernate's statistics count a put now. */
+    boolean committed(
+            SharedSessionContractImplementor session, Object key, @Nullable Object value, @Nullable Object version) {
+        var stored = value == null || strategy == AccessType.NONSTRICT_READ_WRITE
+                ? null
+                : stored(value, version, SimpleTimestamper.next());
+        return TransactionContext.of(session).change(cache, key, change -> {
+                    change.value = stored;
+                    change.version = version;
+                })
+                && stored != null
+                && strategy != AccessType.TRANSACTIONAL;
+    }
+
+    @Override
+    public SoftLock lockRegion() {
+        var lock = new RegionLock(new AtomicBoolean());
+        DEFERRED.set(lock.deferred());
+        return lock;
+    }
+
+    @Override
+    public void removeAll(SharedSessionContractImplementor session) {
+        var deferred = DEFERRED.get();
+        DEFERRED.remove();
+        if (TransactionContext.of(session).change(cache, RegionCache.ALL, change -> {}) && deferred != null) {
+            deferred.set(true);
+        }
+    }
+
+    @Override
+    public void unlockRegion(@Nullable SoftLock lock) {
+        if (!(lock instanceof RegionLock own && own.deferred().get())) {
+            evictAfterCommit(RegionCache.ALL);
+        }
+    }
+
+    /** Never throws, because the database may have committed. */
+    void evictAfterCommit(Object key) {
+        cache.evict(key)
+                .handle((done, failure) ->
+                        failure == null || cache.policy.tolerates(RegionChanges.NOT_EVICTED, failure))
+                .join();
+    }
+}

@@ -1,0 +1,164 @@
+package io.concord.jcache.hibernate;
+
+import io.concord.transport.StoreConnection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.hibernate.SessionEventListener;
+import org.hibernate.cache.spi.CacheTransactionSynchronization;
+import org.hibernate.cache.spi.support.SimpleTimestamper;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.resource.transaction.spi.TransactionObserver;
+
+/**
+ * The start and the changes of a session's transaction. The changes reach the cluster in one batch before the database's commit, and
+ * in one after it. Without a transaction, each change is evicted at once. A timeout can end a transaction on another thread.
+ */
+final class TransactionContext implements CacheTransactionSynchronization {
+    /** Beyond this many changed keys, a region is cleared. */
+    private static final int KEYS_MAX = 1_000;
+
+    /** The stamp at the last read of a query's result. */
+    long queryStamp;
+
+    /** Tells whether a table has changed after that result was loaded. */
+    Predicate<Object> outdatesQuery = table -> true;
+
+    private final SharedSessionContractImplementor session;
+    private final StoreConnection connection;
+    private final Map<RegionCache, RegionChanges> changes = new LinkedHashMap<>();
+    private Start start;
+    private long timestamp = SimpleTimestamper.next();
+    private boolean isJoined;
+    private boolean isObserving;
+
+    /** Whether the connection may keep the snapshot of a load since the start. */
+    private boolean hasLoaded;
+
+    TransactionContext(SharedSessionContractImplementor session, StoreConnection connection) {
+        this.session = session;
+        this.connection = connection;
+        this.start = new Start(connection.stamp(), connection.nanoTime());
+    }
+
+    /** Sessions that share a connection have the context of its owner. */
+    static TransactionContext of(SharedSessionContractImplementor session) {
+        var owner =
+                session.getJdbcCoordinator().getJdbcSessionOwner() instanceof SharedSessionContractImplementor parent
+                        ? parent
+                        : session;
+        return (TransactionContext) owner.getCacheTransactionSynchronization();
+    }
+
+    Start startOfLoad() {
+        hasLoaded = true;
+        return start;
+    }
+
+    private void restart() {
+        start = new Start(connection.stamp(), connection.nanoTime());
+        hasLoaded = false;
+    }
+
+    @Override
+    public long getCachingTimestamp() {
+        return timestamp;
+    }
+
+    @Override
+    public void transactionJoined() {
+        transactionCompleted(false);
+        isJoined = true;
+        timestamp = SimpleTimestamper.next();
+        if (!hasLoaded) {
+            restart();
+        }
+    }
+
+    /** Does nothing, because later callbacks can still flush. */
+    @Override
+    public void transactionCompleting() {}
+
+    @Override
+    public void transactionCompleted(boolean successful) {
+        evictChanges(successful);
+        if (isJoined) {
+            isJoined = false;
+            restart();
+        }
+    }
+
+    /** Records a change. Returns whether the end of a transaction will evict it. */
+    synchronized boolean change(RegionCache region, Object key, Consumer<RegionChanges.Change> details) {
+        boolean isDeferred = !changes.isEmpty() || (isJoined && session.isTransactionInProgress());
+        var own = changes.computeIfAbsent(region, RegionChanges::new);
+        var change = own.of(key, start);
+        details.accept(change);
+        if (!change.isTable
+                && changes.values().stream().mapToInt(RegionChanges::size).sum() > KEYS_MAX) {
+            own.of(RegionCache.ALL, start);
+        }
+        if (!isDeferred) {
+            evictChanges(false);
+        } else if (!isObserving) {
+            isObserving = true;
+            var ending = new Ending();
+            session.getTransactionCoordinator().addObserver(ending);
+            session.getEventListenerManager().addListener(ending);
+        }
+        return isDeferred;
+    }
+
+    private synchronized void markChanges() {
+        sendAll(RegionChanges::beforeCommit)
+                .forEach((own, sent) -> own.region.policy.await(sent, RegionChanges.NOT_EVICTED));
+    }
+
+    /** Never throws, because the database may have committed. */
+    private synchronized void evictChanges(boolean committed) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        sendAll(own -> own.afterCompletion(committed)).forEach((own, sent) -> {
+            sent.handle((done, failure) ->
+                            failure == null || own.region.policy.tolerates(RegionChanges.NOT_EVICTED, failure))
+                    .join();
+            own.release();
+        });
+        changes.clear();
+    }
+
+    private Map<RegionChanges, CompletableFuture<?>> sendAll(Function<RegionChanges, CompletableFuture<?>> requests) {
+        return connection.together(() -> changes.values().stream()
+                .collect(Collectors.toMap(
+                        own -> own,
+                        own -> CompletableFuture.completedFuture(own).thenCompose(requests::apply))));
+    }
+
+    /** Sees the ends that Hibernate does not report to a cache: those of stateless sessions, and a close after a failed callback. */
+    // Justification: Hibernate's listeners are Serializable in name only.
+    @SuppressWarnings("serial")
+    private final class Ending implements TransactionObserver, SessionEventListener {
+        @Override
+        public void afterBegin() {}
+
+        @Override
+        public void beforeCompletion() {
+            markChanges();
+        }
+
+        @Override
+        public void afterCompletion(boolean successful, boolean delayed) {
+            transactionCompleted(successful);
+        }
+
+        @Override
+        public void end() {
+            evictChanges(false);
+        }
+    }
+}
