@@ -4,6 +4,7 @@ import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.NearCacheConfig;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.spring.cache.HazelcastCacheManager;
 import io.concord.spring.ConcordCacheManager;
 import org.springframework.cache.CacheManager;
@@ -39,6 +40,10 @@ final class CacheManagers {
 
     /** The near cache keeps objects, and has the default invalidation. */
     static CacheManager hazelcast(Cluster cluster, boolean nearCache) {
+        return new HazelcastCacheManager(hazelcastClient(cluster, nearCache));
+    }
+
+    static HazelcastInstance hazelcastClient(Cluster cluster, boolean nearCache) {
         var config = new ClientConfig().setProperty("hazelcast.logging.type", "none");
         config.getNetworkConfig()
                 .addAddress(cluster.addresses("").split(","))
@@ -47,6 +52,6 @@ final class CacheManagers {
         if (nearCache) {
             config.addNearCacheConfig(new NearCacheConfig("*").setInMemoryFormat(InMemoryFormat.OBJECT));
         }
-        return new HazelcastCacheManager(HazelcastClient.newHazelcastClient(config));
+        return HazelcastClient.newHazelcastClient(config);
     }
 }

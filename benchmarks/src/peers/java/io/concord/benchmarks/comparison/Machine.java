@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -50,6 +52,7 @@ final class Machine {
     }
 
     private final Path directory;
+    private final Deque<AutoCloseable> cleanups = new ConcurrentLinkedDeque<>();
     /** Begins below the range that the system uses for outgoing connections. */
     private int nextPort = Integer.getInteger("benchmark.first-port", 22_000);
 
@@ -103,7 +106,19 @@ final class Machine {
                 command.redirectErrorStream(true).redirectOutput(log.toFile()).start(), log);
     }
 
+    /** Adds a step that runs before the processes are killed. The last step runs first. */
+    void atEnd(AutoCloseable cleanup) {
+        cleanups.push(cleanup);
+    }
+
     private void clean() {
+        for (var cleanup : cleanups) {
+            try {
+                cleanup.close();
+            } catch (Exception e) {
+                System.err.println("A cleanup failed: " + e);
+            }
+        }
         var processes = ProcessHandle.current().descendants().toList();
         processes.forEach(ProcessHandle::destroyForcibly);
         var ended = processes.stream()

@@ -4,6 +4,7 @@ import static io.concord.benchmarks.comparison.Machine.HOST;
 
 import io.concord.benchmarks.comparison.Machine.Child;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -26,6 +27,7 @@ final class Servers {
     private static final String HEAP = "-Xmx1g";
     private static final int HTTPS_OFFSET = 363;
     private static final Pattern TOKEN = Pattern.compile("CONCORD_TOKEN=(\\S+)\\s");
+    private static final Pattern COMMIT_INDEX = Pattern.compile("(?m)^concord_raft_commit_index.* (\\S+)$");
 
     /** A cluster of Concord, and the settings of its clients. */
     record Secured(Cluster cluster, String token) {
@@ -40,6 +42,26 @@ final class Servers {
             properties.setProperty("concord.client.near-cache", nearCache);
             properties.setProperty("concord.client.serial-filter", Catalogue.class.getPackageName() + ".*");
             return properties;
+        }
+
+        /** Returns the number of committed log entries. */
+        long commits() {
+            return cluster.ports().stream().mapToLong(this::commitIndex).max().orElseThrow();
+        }
+
+        private long commitIndex(int port) {
+            try {
+                var request = URI.create(url(port) + "/metrics").toURL().openConnection();
+                request.setRequestProperty("Authorization", "Bearer " + token);
+                request.setRequestProperty("Accept", "text/plain");
+                try (var metrics = request.getInputStream()) {
+                    var index = COMMIT_INDEX.matcher(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
+                    return (long) Double.parseDouble(
+                            index.results().findFirst().orElseThrow().group(1));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

@@ -16,10 +16,21 @@ final class Turns {
         void run(int thread) throws Exception;
     }
 
-    private final int warmUpRounds = setting("benchmark.warm-up-rounds", 9, 0);
-    private final int rounds = setting("benchmark.rounds", 7, 1);
-    private final Duration length = Duration.ofMillis(setting("benchmark.turn-millis", 500, 1));
+    private final int warmUpRounds;
+    private final int rounds;
+    private final Duration length;
     private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    Turns() {
+        this(9, 7, 500);
+    }
+
+    /** Takes the defaults of the options. */
+    Turns(int warmUpRounds, int rounds, int turnMillis) {
+        this.warmUpRounds = setting("benchmark.warm-up-rounds", warmUpRounds, 0);
+        this.rounds = setting("benchmark.rounds", rounds, 1);
+        this.length = Duration.ofMillis(setting("benchmark.turn-millis", turnMillis, 1));
+    }
 
     private static int setting(String name, int byDefault, int minimum) {
         var text = System.getProperty(name, Integer.toString(byDefault));

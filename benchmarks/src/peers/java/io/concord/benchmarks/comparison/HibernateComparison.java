@@ -1,0 +1,102 @@
+package io.concord.benchmarks.comparison;
+
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+
+/** Compares Hibernate on PostgreSQL without a second-level cache, and with Concord, Caffeine and Hazelcast. */
+public final class HibernateComparison {
+    private record Workload(String title, Consumer<Bookshop> call) {}
+
+    private static final int COUNTED_UPDATES = 100;
+    private static final List<Workload> WORKLOADS = List.of(
+            new Workload("find, hit", Bookshop::findCached),
+            new Workload("find, miss", Bookshop::findUncached),
+            new Workload("query of 500 cached rows", Bookshop::queryCached),
+            new Workload("query of 500 uncached rows", Bookshop::queryUncached),
+            new Workload("find and update", Bookshop::update));
+
+    private HibernateComparison() {}
+
+    public static void main(String[] arguments) {
+        System.setProperty("org.jboss.logging.provider", "jdk");
+        Logger.getLogger("").setLevel(Level.WARNING);
+        Machine.run(machine -> run(new Turns(14, 15, 100), new Servers(machine), new Postgres(machine)));
+    }
+
+    private static void run(Turns turns, Servers servers, Postgres database) throws Exception {
+        Bookshop.createSharedTable(database);
+        var hazelcast = servers.hazelcast();
+        var concord = servers.concord();
+        var onConcord = List.of(
+                new Bookshop("Concord, `local`", database, regions -> SecondLevelCaches.concord(concord, "local")),
+                new Bookshop("Concord, `shared`", database, regions -> SecondLevelCaches.concord(concord, "shared")));
+        var others = Stream.of(
+                new Bookshop("no cache", database, regions -> SecondLevelCaches.none()),
+                new Bookshop("Caffeine", database, SecondLevelCaches::caffeine),
+                new Bookshop("Hazelcast, local", database, regions -> SecondLevelCaches.hazelcast(hazelcast, true)),
+                new Bookshop("Hazelcast, shared", database, regions -> SecondLevelCaches.hazelcast(hazelcast, false)));
+        var all = Stream.concat(onConcord.stream(), others).toList();
+        all.forEach(Bookshop::fill);
+        var names = all.stream().map(Bookshop::name).toList();
+        var rates = new Table("transactions a second", names);
+        var costs = new Table("for each transaction", names);
+        turns.measure(
+                WORKLOADS,
+                workload -> all.stream()
+                        .<Trial>map(shop -> new ShopTrial(shop, workload, costs))
+                        .toList(),
+                rates);
+        rates.print();
+        for (var shop : onConcord) {
+            costs.put("find and update: commits of Concord", shop.name(), commitsPerUpdate(shop, concord));
+        }
+        costs.print();
+    }
+
+    private static String commitsPerUpdate(Bookshop shop, Servers.Secured concord) {
+        // The first request for metrics is slow, and leases are renewed meanwhile.
+        concord.commits();
+        long before = concord.commits();
+        for (int i = 0; i < COUNTED_UPDATES; i++) {
+            shop.update();
+        }
+        return Table.number((double) (concord.commits() - before) / COUNTED_UPDATES);
+    }
+
+    private static final class ShopTrial extends Trial {
+        private final Bookshop shop;
+        private final Workload workload;
+        private final Table costs;
+        private final long statementsBefore;
+
+        ShopTrial(Bookshop shop, Workload workload, Table costs) {
+            super(1);
+            this.shop = shop;
+            this.workload = workload;
+            this.costs = costs;
+            this.statementsBefore = shop.statements();
+        }
+
+        @Override
+        void call(int caller) {
+            workload.call().accept(shop);
+        }
+
+        @Override
+        void turn(Turns turns) throws InterruptedException, ExecutionException {
+            super.turn(turns);
+            shop.forgetRareBooks();
+        }
+
+        @Override
+        void report(Table rates) {
+            rates.put(workload.title(), shop.name(), rate());
+            double statements = shop.statements() - statementsBefore;
+            costs.put(workload.title() + ": SQL statements", shop.name(), Table.number(statements / calls()));
+        }
+    }
+}
