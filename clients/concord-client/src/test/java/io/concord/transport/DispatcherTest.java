@@ -77,6 +77,16 @@ class DispatcherTest {
     }
 
     @Test
+    void operations_that_are_submitted_together_share_one_batch() {
+        prime();
+
+        dispatcher.submit(putOf("a", "1"), putOf("b", "2"), putOf("c", "3"));
+        settle();
+
+        assertThat(store.requests()).last().matches(batch -> batch.operations().size() == 3);
+    }
+
+    @Test
     void a_write_that_meets_a_recall_is_resent_to_the_same_endpoint() {
         prime();
         planRecalls(Reply.first(BatchOutcome.Failed.of(ErrorCode.UNAVAILABLE, Refusal.Recalling.DETAIL)), 1);
