@@ -1,5 +1,6 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.jcache.codec.SerializedFingerprints;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -11,6 +12,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.hibernate.cache.internal.BasicCacheKeyImplementation;
 import org.hibernate.cache.internal.CacheKeyImplementation;
@@ -30,6 +32,7 @@ final class PlainKeys {
     private static final byte[] LONG = written(0L, STREAM_HEADER_BYTES, Long.BYTES);
     private static final byte[] INTEGER = written(0, STREAM_HEADER_BYTES, Integer.BYTES);
     private static final byte[] UNIQUE = written(new UUID(0, 0), STREAM_HEADER_BYTES, 2 * Long.BYTES);
+    private static final SerializedFingerprints FINGERPRINTS = new SerializedFingerprints(KEY);
 
     /** False if a later Hibernate has other fields. */
     private static final boolean APPLIES = Arrays.equals(bytes(SAMPLE), written(SAMPLE, 0, 0));
@@ -67,6 +70,12 @@ final class PlainKeys {
             }
         }
         return true;
+    }
+
+    /** Returns the fingerprint of a {@link RowKey}; empty if only its name can tell it. */
+    static OptionalInt fingerprint(Object key) {
+        var bytes = key instanceof RowKey row ? serialized(row.form()) : null;
+        return bytes == null ? OptionalInt.empty() : FINGERPRINTS.of(bytes);
     }
 
     private static byte @Nullable [] bytes(BasicCacheKeyImplementation key) {

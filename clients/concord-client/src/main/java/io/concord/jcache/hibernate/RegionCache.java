@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -141,12 +142,20 @@ final class RegionCache {
         if ((cached != null && !replaces.test(cached)) || isBypassed(key)) {
             return false;
         }
+        var labelled = new Labelled(value, localLabel);
+        var plain = PlainKeys.fingerprint(key);
+        if (plain.isPresent()) {
+            int fingerprint = plain.getAsInt();
+            return ifAllowed(local, fingerprint, start, stamp -> local.replace(key, fingerprint, labelled, stamp));
+        }
         var slot = local.slot(key, requests::execute, parts.state());
         int fingerprint = slot.named().isExact() ? slot.named().name().fingerprint() : LocalCache.ANY_KEY;
-        var snapshot = slot.isInvalidatedSince(start.stamp()) ? null : marksFor(fingerprint, start);
-        return snapshot != null
-                && snapshot.allows(fingerprint, start)
-                && slot.replace(new Labelled(value, localLabel), snapshot.stampFor(start));
+        return ifAllowed(local, fingerprint, start, stamp -> slot.replace(labelled, stamp));
+    }
+
+    private boolean ifAllowed(LocalEntries local, int fingerprint, Start start, LongPredicate storeWithStamp) {
+        var snapshot = local.isInvalidatedSince(fingerprint, start.stamp()) ? null : marksFor(fingerprint, start);
+        return snapshot != null && snapshot.allows(fingerprint, start) && storeWithStamp.test(snapshot.stampFor(start));
     }
 
     /** Lets the next fill of the key ask the cluster. */

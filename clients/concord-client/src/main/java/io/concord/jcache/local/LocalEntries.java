@@ -1,5 +1,6 @@
 package io.concord.jcache.local;
 
+import io.concord.core.model.Key;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.jcache.codec.LocalKeys;
@@ -84,13 +85,18 @@ public final class LocalEntries implements ResultStore {
         // A change can end between the lookup and the test, so the entry must still be there afterwards.
         if (!settled
                 && (entry.fingerprints()[0] == LocalCache.ANY_KEY
-                        || !state.isSettled(entry.name())
+                        || !state.isSettled(name(entry, stored))
                         || cache.find(stored, now) != entry)) {
             return null;
         }
         cache.hits.increment();
         statistics.localHit();
         return entry.value();
+    }
+
+    private Key name(LocalMap.Entry entry, Object storedKey) {
+        var name = entry.name();
+        return name != null ? name : keys.name(storedKey).name();
     }
 
     public LocalSlot slot(Object key, Caller caller, ResultState state) {
@@ -117,21 +123,29 @@ public final class LocalEntries implements ResultStore {
         return cache.localEntries() == 0;
     }
 
+    /** Like {@link LocalSlot#replace}, for an immutable key with one name. It saves the time and the memory of that name. */
+    public boolean replace(Object storedKey, int fingerprint, Object value, long stamp) {
+        shared.requireOpen();
+        long now = connection.nanoTime();
+        return store(entry(storedKey, value, null, new int[] {fingerprint}, stamp, now), true, now);
+    }
+
     /** Returns whether the value is stored. */
     boolean keep(LocalKeys.Named key, Object value, Tags tags, long stamp, boolean replacing) {
         long now = connection.nanoTime();
+        var entry = entry(key.key(), value, key.name(), fingerprints(key, tags), stamp, now);
+        return key.isUnchanged() && store(entry, replacing, now);
+    }
+
+    private LocalMap.Entry entry(
+            Object key, Object value, @Nullable Key name, int[] fingerprints, long stamp, long now) {
         long ttl = nanos(setup.timeToLive());
         long idle = nanos(setup.timeToIdle());
-        var entry = new LocalMap.Entry(
-                key.key(),
-                value,
-                key.name(),
-                fingerprints(key, tags),
-                stamp,
-                now,
-                ttl == idle ? Long.MAX_VALUE : ttl,
-                idle);
-        boolean kept = key.isUnchanged() && cache.keep(entry, replacing, now);
+        return new LocalMap.Entry(key, value, name, fingerprints, stamp, now, ttl == idle ? Long.MAX_VALUE : ttl, idle);
+    }
+
+    private boolean store(LocalMap.Entry entry, boolean replacing, long now) {
+        boolean kept = cache.keep(entry, replacing, now);
         if (kept) {
             statistics.localPut();
         }

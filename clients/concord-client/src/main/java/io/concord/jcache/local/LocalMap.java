@@ -42,7 +42,7 @@ final class LocalMap {
     static final class Entry extends EvictionOrder.Item {
         private final int hash;
         private final Object value;
-        private final Key name;
+        private final @Nullable Key name;
         private final int[] fingerprints;
         private final long stamp;
         private final long endNanos;
@@ -58,6 +58,7 @@ final class LocalMap {
         private long dueNanos;
 
         /**
+         * @param name null if it is computed on demand
          * @param fingerprints of the key and the tags
          * @param ttlNanos {@link Long#MAX_VALUE} for none, as for {@code idleNanos}. The earlier of the two applies
          */
@@ -65,7 +66,7 @@ final class LocalMap {
         Entry(
                 Object key,
                 Object value,
-                Key name,
+                @Nullable Key name,
                 int[] fingerprints,
                 long stamp,
                 long nowNanos,
@@ -88,7 +89,7 @@ final class LocalMap {
             return value;
         }
 
-        Key name() {
+        @Nullable Key name() {
             return name;
         }
 

@@ -2,6 +2,7 @@ package io.concord.jcache.near;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the entries to evict, by S3-FIFO. New entries are on trial, and only those that are read again stay. So a scan replaces
@@ -11,8 +12,8 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
     private static final int ROUNDS_MAX = 3;
     private static final int MAIN_PER_TRIAL = 9;
 
-    private final Set<T> trial = new LinkedHashSet<>();
-    private final Set<T> main = new LinkedHashSet<>();
+    private Queue trial = new Queue();
+    private Queue main = new Queue();
     /** Fingerprints of recently removed keys. They skip the trial when they return. */
     private final Set<Integer> removed = new LinkedHashSet<>();
 
@@ -21,6 +22,10 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
         final int fingerprint;
         /** How often the entry is spared from eviction. */
         int rounds;
+
+        private @Nullable Queue queue;
+        private Item older = this;
+        private Item newer = this;
 
         /** @param fingerprint a hash of the key */
         protected Item(int fingerprint) {
@@ -35,37 +40,63 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
         }
     }
 
+    /** A ring through the items themselves, because hash sets would slow down each put. */
+    private static final class Queue {
+        private final Item head = new Item(0) {};
+        private int size;
+
+        void add(Item item) {
+            leave(item);
+            item.queue = this;
+            item.older = head.older;
+            item.newer = head;
+            head.older.newer = item;
+            head.older = item;
+            size++;
+        }
+
+        static void leave(Item item) {
+            if (item.queue != null) {
+                item.queue.size--;
+                item.older.newer = item.newer;
+                item.newer.older = item.older;
+                item.queue = null;
+                item.older = item;
+                item.newer = item;
+            }
+        }
+    }
+
     public void add(T item) {
         (removed.remove(item.fingerprint) ? main : trial).add(item);
     }
 
     public void remove(T item) {
-        trial.remove(item);
-        main.remove(item);
+        Queue.leave(item);
         removed.add(item.fingerprint);
-        while (removed.size() > trial.size() + main.size()) {
+        while (removed.size() > trial.size + main.size) {
             removed.remove(removed.iterator().next());
         }
     }
 
     /** Returns the next entry to evict. There must be one. */
+    @SuppressWarnings("unchecked") // Only add(T) fills the queues.
     public T victim() {
         // Concurrent hits could otherwise keep the search going.
-        for (long spared = 3L * (trial.size() + main.size()); ; spared--) {
-            var queue = trial.size() * MAIN_PER_TRIAL > main.size() ? trial : main;
-            var oldest = queue.iterator().next();
+        for (long spared = 3L * (trial.size + main.size); ; spared--) {
+            var queue = trial.size * MAIN_PER_TRIAL > main.size ? trial : main;
+            var oldest = queue.head.newer;
             if (oldest.rounds <= 0 || spared == 0) {
-                return oldest;
+                return (T) oldest;
             }
             oldest.rounds--;
-            queue.remove(oldest);
             main.add(oldest);
         }
     }
 
     public void clear() {
-        trial.clear();
-        main.clear();
+        trial = new Queue();
+        main = new Queue();
         removed.clear();
     }
 }

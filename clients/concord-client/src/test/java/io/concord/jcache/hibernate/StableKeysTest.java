@@ -87,6 +87,22 @@ class StableKeysTest {
     }
 
     @Test
+    void the_fingerprint_of_a_plain_key_is_that_of_its_name() {
+        for (var key : List.of(
+                key(STABLE, Ids.ByLong.class, -7L),
+                key(STABLE, Ids.ByInteger.class, 7),
+                key(STABLE, Ids.ByText.class, "Zoë €"),
+                key(STABLE, Ids.ByUuid.class, new UUID(1, -2)))) {
+            assertThat(PlainKeys.fingerprint(key)).hasValue(name(key).fingerprint());
+        }
+        for (int length = 0; length < 1_100; length++) {
+            var key = key(STABLE, Ids.ByText.class, "x".repeat(length));
+            int expected = name(key).fingerprint();
+            assertThat(PlainKeys.fingerprint(key).orElse(expected)).isEqualTo(expected);
+        }
+    }
+
+    @Test
     void the_hash_in_a_key_follows_from_its_data() {
         var tags = SESSIONS.getMappingMetamodel().getCollectionDescriptor(Ids.ByColor.class.getName() + ".tags");
         var mixed = new Ids.Mixed(Ids.Color.RED, Currency.getInstance("EUR"), String.class);
