@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.hibernate.sql.results.jdbc.internal.CachedJdbcValuesMetadata;
 import org.hibernate.type.BasicType;
 import org.hibernate.type.descriptor.converter.spi.JpaAttributeConverter;
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * reflection, because the fields differ between versions of Hibernate. Thread-safe.
  */
 final class ColumnTypes {
-    private static final String MARK = "concord-column-types";
-
     /** The position of the rows among the fields of Hibernate's item. */
     private static final int ROWS = 1;
 
@@ -29,8 +28,35 @@ final class ColumnTypes {
 
     private final Map<String, BasicType<?>> byName = new ConcurrentHashMap<>();
 
+    private final Consumer<Throwable> log;
+
+    ColumnTypes(Consumer<Throwable> log) {
+        this.log = log;
+    }
+
     /** Returns an item of the query cache with names in place of its types. */
-    Object named(Object item) throws ReflectiveOperationException {
+    Object named(Object item) {
+        try {
+            return withNames(item);
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            log.accept(e);
+            return item;
+        }
+    }
+
+    /** Reverses {@link #named}. Returns null if a type is unknown. */
+    @Nullable Object resolved(Object stored, TypeConfiguration registry) {
+        try {
+            return stored instanceof Map.Entry<?, ?> named
+                    ? withTypes(named.getKey(), ((Object[]) named.getValue()).clone(), registry)
+                    : stored;
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            log.accept(e);
+            return null;
+        }
+    }
+
+    private Object withNames(Object item) throws ReflectiveOperationException {
         if (!(firstRow(item) instanceof CachedJdbcValuesMetadata metadata)) {
             return item;
         }
@@ -38,15 +64,11 @@ final class ColumnTypes {
         fields[TYPES] = Arrays.stream((BasicType<?>[]) fields[TYPES])
                 .map(type -> type == null ? "" : remember(type))
                 .toArray(String[]::new);
-        return withFirstRow(item, new SimpleImmutableEntry<>(MARK, fields));
+        return new SimpleImmutableEntry<>(withFirstRow(item, ""), fields);
     }
 
-    /** Reverses {@link #named}. Returns null if a type is unknown. */
-    @Nullable Object resolved(Object item, TypeConfiguration registry) throws ReflectiveOperationException {
-        if (!(firstRow(item) instanceof Map.Entry<?, ?> metadata) || !MARK.equals(metadata.getKey())) {
-            return item;
-        }
-        var fields = ((Object[]) metadata.getValue()).clone();
+    private @Nullable Object withTypes(Object item, Object[] fields, TypeConfiguration registry)
+            throws ReflectiveOperationException {
         var names = (String[]) fields[TYPES];
         var types = new BasicType<?>[names.length];
         for (int i = 0; i < names.length; i++) {
@@ -89,7 +111,11 @@ final class ColumnTypes {
     }
 
     private static @Nullable Object firstRow(Object item) throws IllegalAccessException {
-        return fields(item)[ROWS] instanceof List<?> rows && !rows.isEmpty() ? rows.get(0) : null;
+        return item.getClass().getName().endsWith("QueryResultsCacheImpl$CacheItem")
+                        && fields(item)[ROWS] instanceof List<?> rows
+                        && !rows.isEmpty()
+                ? rows.get(0)
+                : null;
     }
 
     private static Object withFirstRow(Object item, Object first) throws ReflectiveOperationException {

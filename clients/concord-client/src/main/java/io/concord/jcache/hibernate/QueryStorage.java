@@ -17,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 final class QueryStorage extends RegionStorage {
     private final RegionCache tables;
     private final StoreConnection connection;
+    private final ColumnTypes types;
 
     QueryStorage(RegionCache region, RegionCache tables) {
         super(region);
         this.tables = tables;
+        this.types = new ColumnTypes(region.policy::notStored);
         this.connection = region.requests.connection();
     }
 
@@ -52,7 +54,7 @@ final class QueryStorage extends RegionStorage {
                     || changed.test(fingerprint)
                     || marked.contains(Integer.toString(fingerprint));
         };
-        return entry[0];
+        return types.resolved(entry[0], session.getFactory().getTypeConfiguration());
     }
 
     private CompletionStage<IntPredicate> changedSince(long stamp) {
@@ -77,7 +79,7 @@ final class QueryStorage extends RegionStorage {
             var uncommitted = tables.changing().stream()
                     .map(table -> Integer.toString(tables.name(table).fingerprint()));
             Object[] entry = {
-                item,
+                region.local() == null ? types.named(item) : item,
                 connection.clusterId(),
                 connection.clusterStamp(marks.stampFor(start)),
                 Stream.concat(marks.marked().stream(), uncommitted).toArray(String[]::new)
