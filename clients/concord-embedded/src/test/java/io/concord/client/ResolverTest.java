@@ -138,7 +138,8 @@ class ResolverTest {
                 .setting("concord.client.standing-connection", "false")
                 .connect()
                 .entries();
-        entries.put("a", "1");
+        // The first request of a new JVM can take longer than the timeout.
+        await().atMost(LIMIT).ignoreExceptions().until(() -> entries.put("a", "1") > 0);
         int before = old.requests();
 
         Files.writeString(hosts, "");
