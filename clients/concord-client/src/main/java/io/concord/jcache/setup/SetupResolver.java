@@ -7,6 +7,7 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.NearSettings;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class SetupResolver {
     private static final System.Logger LOG = System.getLogger(SetupResolver.class.getName());
 
+    private static final String TIMESTAMPS = ".*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)";
+
     /** Caches whose entries cannot be computed again: the default namespace, Hibernate's timestamps, Open Liberty's sessions. */
-    private static final Pattern IRREPLACEABLE = Pattern.compile(
-            "default|.*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)|com[.]ibm[.]ws[.]session[.].*");
+    private static final Pattern IRREPLACEABLE =
+            Pattern.compile("default|" + TIMESTAMPS + "|com[.]ibm[.]ws[.]session[.].*");
 
     private final String name;
     private final CacheOptions client;
@@ -67,7 +70,7 @@ public final class SetupResolver {
         if (!CacheSetup.isUnset(expiry)) {
             ignored(setting, "it has an expiry policy already, from its creator or from concord.client.caches");
         } else if (isIrreplaceable()) {
-            ignored(setting, "its entries cannot be computed again");
+            logExemption(setting + " has no effect on cache '" + name + "'");
         } else {
             expiry = wanted;
         }
@@ -81,8 +84,7 @@ public final class SetupResolver {
             evictableIfEmpty = ifEmpty && !isIrreplaceable();
         }
         if (given && isIrreplaceable()) {
-            warn("cache '" + name
-                    + "' ignores the eviction settings of the cache manager: its entries cannot be computed again");
+            logExemption("cache '" + name + "' ignores the eviction settings of the cache manager");
         }
     }
 
@@ -168,7 +170,7 @@ public final class SetupResolver {
             if (isLocal()) {
                 warn(
                         "cache '" + name
-                                + "' is used through the JCache interface, where its values stay shared: values=local applies to Spring's caches and CDI's annotations");
+                                + "' is used through the JCache interface, where its values stay shared: values=local applies to Spring's caches, CDI's annotations and Hibernate");
             }
         }
     }
@@ -197,9 +199,18 @@ public final class SetupResolver {
         warn(setting + " has no effect on cache '" + name + "': " + reason);
     }
 
+    /** Hibernate's timestamps get no warning: a correct application has defaults, and cannot exempt this cache from them. */
+    private void logExemption(String fact) {
+        log(name.matches(TIMESTAMPS) ? Level.INFO : Level.WARNING, fact + ": its entries cannot be computed again");
+    }
+
     private void warn(String message) {
+        log(Level.WARNING, message);
+    }
+
+    private void log(Level level, String message) {
         if (logged.add(message)) {
-            LOG.log(System.Logger.Level.WARNING, message);
+            LOG.log(level, message);
         }
     }
 }

@@ -50,6 +50,9 @@ final class CacheSettingsReach implements BeanPostProcessor, PriorityOrdered, Sm
 
     @Override
     public void afterSingletonsInstantiated() {
+        warn(
+                settings("spring.jpa.properties.concord"),
+                "Hibernate does not pass it to Concord; remove the prefix spring.jpa.properties");
         if (beans.containsBean("concordCacheManagerBuilder")) {
             warn(
                     Stream.of("redis", "caffeine", "jcache.config").flatMap(other -> settings("spring.cache." + other)),

@@ -35,7 +35,7 @@ class SettingsReachTest {
     private final StreamHandler handler = new StreamHandler() {
         @Override
         public synchronized void publish(LogRecord line) {
-            log.add(line.getMessage());
+            log.add(line.getLevel() + " " + line.getMessage());
         }
     };
 
@@ -87,6 +87,20 @@ class SettingsReachTest {
     }
 
     @Test
+    void defaults_cause_no_warning_about_hibernates_timestamps() {
+        application("", "concord.cache.defaults.time-to-live=1h concord.cache.defaults.max-entries=100")
+                .run(context -> {
+                    context.getBean(CacheManager.class)
+                            .createCache("default-update-timestamps-region", new MutableConfiguration<>());
+
+                    assertThat(log)
+                            .filteredOn(line -> line.contains("timestamps"))
+                            .hasSize(2)
+                            .allMatch(line -> line.startsWith("INFO"));
+                });
+    }
+
+    @Test
     void a_time_to_idle_beside_a_time_to_live_is_refused() {
         application("", "concord.cache.defaults.time-to-live=1h concord.cache.defaults.time-to-idle=1m")
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("not both"));
@@ -97,6 +111,7 @@ class SettingsReachTest {
         "jcache, concord.cache.defaults.key-prefix=shop, key-prefix",
         "jcache, concord.cache.caches.boks.max-entries=1, caches.boks",
         "simple, concord.cache.defaults.time-to-live=1h, time-to-live",
+        "'', spring.jpa.properties.concord.client.values=local, jpa.properties.concord.client.values",
         "'', spring.cache.redis.time-to-live=1h, redis.time-to-live",
         "'', concord.cache.defaults.time-to-live=1h concord.client.caches.books.time-to-live=1m, time-to-idle",
         "'', concord.cache.defaults.time-to-idle=1h concord.client.near-cache=validated, near-cache"
