@@ -5,15 +5,42 @@ import org.hibernate.cache.cfg.spi.CollectionDataCachingConfig;
 import org.hibernate.cache.spi.access.CollectionDataAccess;
 import org.hibernate.cache.spi.support.DomainDataRegionTemplate;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.persister.collection.CollectionPersister;
+import org.jspecify.annotations.Nullable;
 
 /** The access to the collections of one role. */
 final class CollectionAccess extends RowAccess implements CollectionDataAccess {
+    private final String rolePath;
+
     // Justification: the comparator has a raw type in Hibernate 6.
     @SuppressWarnings("unchecked")
     CollectionAccess(DomainDataRegionTemplate region, RegionCache cache, CollectionDataCachingConfig config) {
         super(region, cache, config.getAccessType(), (Comparator<Object>)
                 (Comparator<?>) config.getOwnerVersionComparator());
+        this.rolePath = config.getNavigableRole().getFullPath();
+    }
+
+    /**
+     * An inverse collection that is loaded after a write contains it already. Adding the new element then changes nothing, so
+     * Hibernate would leave the old collection in the other JVMs.
+     */
+    @Override
+    public boolean putFromLoad(
+            SharedSessionContractImplementor session,
+            Object key,
+            Object value,
+            @Nullable Object version,
+            boolean minimal) {
+        var context = TransactionContext.of(session);
+        if (context.hasWritten()) {
+            var role = session.getFactory().getMappingMetamodel().getCollectionDescriptor(rolePath);
+            if (role.isInverse() && context.hasWrittenAny(role.getCollectionSpaces())) {
+                remove(session, key);
+                return false;
+            }
+        }
+        return super.putFromLoad(session, key, value, version, minimal);
     }
 
     @Override

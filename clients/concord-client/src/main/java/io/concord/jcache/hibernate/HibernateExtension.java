@@ -29,6 +29,7 @@ public final class HibernateExtension implements ServiceContributor, Integrator 
     @Override
     public void contribute(StandardServiceRegistryBuilder services) {
         if (APPLIES) {
+            services.addInitiator(WriteObserver.initiator());
             services.addInitiator(new RegionFactoryInitiator() {
                 @Override
                 protected RegionFactory resolveRegionFactory(

@@ -2,7 +2,9 @@ package io.concord.jcache.hibernate;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.hibernate.CacheMode;
 import org.hibernate.cache.spi.CacheKeysFactory;
 import org.hibernate.cache.spi.access.AccessType;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The access to entities, collections and natural ids, for all strategies. A load is a fill, and a change is an eviction. It takes no lock. */
 abstract class RowAccess extends AbstractCachedDomainDataAccess {
     /** Hibernate locks a region without a session, and names the session in its next call. */
-    private static final ThreadLocal<@Nullable AtomicBoolean> DEFERRED = new ThreadLocal<>();
+    private static final ThreadLocal<Map.@Nullable Entry<String, AtomicBoolean>> DEFERRED = new ThreadLocal<>();
 
     final RegionCache cache;
     final CacheKeysFactory keys;
@@ -79,15 +81,17 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
             cache.expectRefresh(key);
         }
         long timestamp = timestamp(session);
-        return cache.fill(
-                key,
-                stored(value, version, timestamp),
-                version,
-                TransactionContext.of(session).startOfLoad(),
-                cached -> refreshes
-                        || (cached instanceof Item item
-                                ? versions != null && version != null && item.isWriteable(timestamp, version, versions)
-                                : !minimal && (cache.local() != null || differs(cached, value))));
+        Predicate<Object> replaces = cached -> refreshes
+                || (cached instanceof Item item
+                        ? versions != null && version != null && item.isWriteable(timestamp, version, versions)
+                        : !minimal && (cache.local() != null || differs(cached, value)));
+        var context = TransactionContext.of(session);
+        var start = context.startOfLoad();
+        var entry = stored(value, version, timestamp);
+        return context.hasWritten()
+                ? !cache.isBypassed(key)
+                        && context.fillAfterCommit(() -> cache.fill(key, entry, version, start, replaces))
+                : cache.fill(key, entry, version, start, replaces);
     }
 
     /** A row can change outside of Hibernate. An equal one is not worth a write. */
@@ -139,7 +143,7 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
     @Override
     public SoftLock lockRegion() {
         var lock = new RegionLock(new AtomicBoolean());
-        DEFERRED.set(lock.deferred());
+        DEFERRED.set(Map.entry(getRegion().getName(), lock.deferred()));
         return lock;
     }
 
@@ -147,8 +151,11 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
     public void removeAll(SharedSessionContractImplementor session) {
         var deferred = DEFERRED.get();
         DEFERRED.remove();
-        if (TransactionContext.of(session).change(cache, RegionCache.ALL, change -> {}) && deferred != null) {
-            deferred.set(true);
+        TransactionContext.of(session).noteWrite();
+        if (TransactionContext.of(session).change(cache, RegionCache.ALL, change -> {})
+                && deferred != null
+                && deferred.getKey().equals(getRegion().getName())) {
+            deferred.getValue().set(true);
         }
     }
 

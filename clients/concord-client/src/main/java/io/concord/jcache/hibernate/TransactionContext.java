@@ -1,17 +1,27 @@
 package io.concord.jcache.hibernate;
 
 import io.concord.transport.StoreConnection;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hibernate.SessionEventListener;
+import org.hibernate.StatelessSession;
 import org.hibernate.cache.spi.CacheTransactionSynchronization;
 import org.hibernate.cache.spi.support.SimpleTimestamper;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
 
 /**
@@ -22,6 +32,8 @@ final class TransactionContext implements CacheTransactionSynchronization {
     /** Beyond this many changed keys, a region is cleared. */
     private static final int KEYS_MAX = 1_000;
 
+    private static final int WAITING_FILLS_MAX = 1_000;
+
     /** The stamp at the last read of a query's result. */
     long queryStamp;
 
@@ -31,10 +43,14 @@ final class TransactionContext implements CacheTransactionSynchronization {
     private final SharedSessionContractImplementor session;
     private final StoreConnection connection;
     private final Map<RegionCache, RegionChanges> changes = new LinkedHashMap<>();
+    private final List<Runnable> waitingFills = new ArrayList<>();
+    private final Set<String> writtenTables = new HashSet<>();
     private Start start;
     private long timestamp = SimpleTimestamper.next();
     private boolean isJoined;
     private boolean isObserving;
+    private boolean hasWritten;
+    private boolean seesStatements;
 
     /** Whether the connection may keep the snapshot of a load since the start. */
     private boolean hasLoaded;
@@ -73,6 +89,10 @@ final class TransactionContext implements CacheTransactionSynchronization {
     public void transactionJoined() {
         transactionCompleted(false);
         isJoined = true;
+        if (session instanceof StatelessSession && !seesStatements) {
+            seesStatements = true;
+            session.getEventListenerManager().addListener(new StatelessWrites(session));
+        }
         timestamp = SimpleTimestamper.next();
         if (!hasLoaded) {
             restart();
@@ -86,10 +106,44 @@ final class TransactionContext implements CacheTransactionSynchronization {
     @Override
     public void transactionCompleted(boolean successful) {
         evictChanges(successful);
+        if (hasWritten) {
+            endWrites(successful);
+        }
         if (isJoined) {
             isJoined = false;
             restart();
         }
+    }
+
+    /** Notes that later loads can contain uncommitted data: a new row, or a collection or formula that depends on one. */
+    synchronized void noteWrite(String... tables) {
+        if (isJoined && session.isTransactionInProgress()) {
+            Collections.addAll(writtenTables, tables);
+            hasWritten = true;
+            observeEnding();
+        }
+    }
+
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
+    synchronized boolean hasWrittenAny(String[] tables) {
+        return Arrays.stream(tables).anyMatch(writtenTables::contains);
+    }
+
+    /** Returns false if too many fills wait already. */
+    synchronized boolean fillAfterCommit(Runnable fill) {
+        return waitingFills.size() < WAITING_FILLS_MAX && waitingFills.add(fill);
+    }
+
+    private synchronized void endWrites(boolean committed) {
+        if (committed) {
+            waitingFills.forEach(Runnable::run);
+        }
+        waitingFills.clear();
+        writtenTables.clear();
+        hasWritten = false;
     }
 
     /** Records a change. Returns whether the end of a transaction will evict it. */
@@ -104,13 +158,19 @@ final class TransactionContext implements CacheTransactionSynchronization {
         }
         if (!isDeferred) {
             evictChanges(false);
-        } else if (!isObserving) {
+        } else {
+            observeEnding();
+        }
+        return isDeferred;
+    }
+
+    private void observeEnding() {
+        if (!isObserving) {
             isObserving = true;
             var ending = new Ending();
             session.getTransactionCoordinator().addObserver(ending);
             session.getEventListenerManager().addListener(ending);
         }
-        return isDeferred;
     }
 
     private synchronized void markChanges() {
@@ -142,7 +202,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
     /** Sees the ends that Hibernate does not report to a cache: those of stateless sessions, and a close after a failed callback. */
     // Justification: Hibernate's listeners are Serializable in name only.
     @SuppressWarnings("serial")
-    private final class Ending implements TransactionObserver, SessionEventListener {
+    private final class Ending implements TransactionObserver, SessionEventListener, Synchronization {
         @Override
         public void afterBegin() {}
 
@@ -157,8 +217,24 @@ final class TransactionContext implements CacheTransactionSynchronization {
         }
 
         @Override
+        public void afterCompletion(int status) {
+            transactionCompleted(status == Status.STATUS_COMMITTED);
+        }
+
+        /** A JTA transaction can outlast its session. */
+        @Override
         public void end() {
-            evictChanges(false);
+            var jta = isJoined
+                            && session.getTransactionCoordinator()
+                                    .getTransactionCoordinatorBuilder()
+                                    .isJta()
+                    ? session.getFactory().getServiceRegistry().getService(JtaPlatform.class)
+                    : null;
+            if (jta != null && jta.canRegisterSynchronization()) {
+                jta.registerSynchronization(this);
+            } else {
+                evictChanges(false);
+            }
         }
     }
 }
