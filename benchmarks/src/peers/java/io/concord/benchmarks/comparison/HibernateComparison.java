@@ -58,7 +58,7 @@ public final class HibernateComparison {
     }
 
     private static String commitsPerUpdate(Bookshop shop, Servers.Secured concord) {
-        // The first request for metrics is slow, and leases are renewed meanwhile.
+        // The first request for the status is slow, and leases are renewed meanwhile.
         concord.commits();
         long before = concord.commits();
         for (int i = 0; i < COUNTED_UPDATES; i++) {
@@ -71,14 +71,13 @@ public final class HibernateComparison {
         private final Bookshop shop;
         private final Workload workload;
         private final Table costs;
-        private final long statementsBefore;
+        private long statements;
 
         ShopTrial(Bookshop shop, Workload workload, Table costs) {
             super(1);
             this.shop = shop;
             this.workload = workload;
             this.costs = costs;
-            this.statementsBefore = shop.statements();
         }
 
         @Override
@@ -88,15 +87,16 @@ public final class HibernateComparison {
 
         @Override
         void turn(Turns turns) throws InterruptedException, ExecutionException {
+            long before = shop.statements();
             super.turn(turns);
+            statements += shop.statements() - before;
             shop.forgetRareBooks();
         }
 
         @Override
         void report(Table rates) {
             rates.put(workload.title(), shop.name(), rate());
-            double statements = shop.statements() - statementsBefore;
-            costs.put(workload.title() + ": SQL statements", shop.name(), Table.number(statements / calls()));
+            costs.put(workload.title() + ": SQL statements", shop.name(), Table.number((double) statements / calls()));
         }
     }
 }

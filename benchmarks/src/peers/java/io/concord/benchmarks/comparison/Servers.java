@@ -27,7 +27,7 @@ final class Servers {
     private static final String HEAP = "-Xmx1g";
     private static final int HTTPS_OFFSET = 363;
     private static final Pattern TOKEN = Pattern.compile("CONCORD_TOKEN=(\\S+)\\s");
-    private static final Pattern COMMIT_INDEX = Pattern.compile("(?m)^concord_raft_commit_index.* (\\S+)$");
+    private static final Pattern COMMIT_INDEX = Pattern.compile("\"commitIndex\":\\s*(\\d+)");
 
     /** A cluster of Concord, and the settings of its clients. */
     record Secured(Cluster cluster, String token) {
@@ -51,12 +51,12 @@ final class Servers {
 
         private long commitIndex(int port) {
             try {
-                var request = URI.create(url(port) + "/metrics").toURL().openConnection();
+                var request =
+                        URI.create(url(port) + "/v1/cluster/status").toURL().openConnection();
                 request.setRequestProperty("Authorization", "Bearer " + token);
-                request.setRequestProperty("Accept", "text/plain");
-                try (var metrics = request.getInputStream()) {
-                    var index = COMMIT_INDEX.matcher(new String(metrics.readAllBytes(), StandardCharsets.UTF_8));
-                    return (long) Double.parseDouble(
+                try (var status = request.getInputStream()) {
+                    var index = COMMIT_INDEX.matcher(new String(status.readAllBytes(), StandardCharsets.UTF_8));
+                    return Long.parseLong(
                             index.results().findFirst().orElseThrow().group(1));
                 }
             } catch (IOException e) {

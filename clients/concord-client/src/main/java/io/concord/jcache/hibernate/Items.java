@@ -1,7 +1,8 @@
 package io.concord.jcache.hibernate;
 
 import io.concord.jcache.codec.Labelled;
-import java.lang.reflect.Constructor;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import org.hibernate.cache.spi.access.SoftLock;
 import org.hibernate.cache.spi.support.AbstractReadWriteAccess.Item;
 import org.hibernate.cache.spi.support.AbstractReadWriteAccess.Lockable;
@@ -10,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The entries of {@code READ_WRITE}. They keep Hibernate's own form, because the first clients ignore labels. */
 final class Items {
-    private static final Constructor<Item> CONSTRUCTOR = constructor();
+    private static final MethodHandle CONSTRUCTOR = constructor();
 
     private Items() {}
 
-    private static Constructor<Item> constructor() {
+    private static MethodHandle constructor() {
         try {
             var constructor = Item.class.getDeclaredConstructor(Object.class, Object.class, long.class);
             constructor.setAccessible(true);
-            return constructor;
-        } catch (NoSuchMethodException e) {
+            return MethodHandles.lookup().unreflectConstructor(constructor);
+        } catch (ReflectiveOperationException e) {
             throw unsupported(e);
         }
     }
@@ -27,13 +28,15 @@ final class Items {
     /** @param timestamp transactions that began earlier read from the database, which keeps their isolation */
     static Object of(Object value, @Nullable Object version, long timestamp) {
         try {
-            return CONSTRUCTOR.newInstance(value, version, timestamp);
-        } catch (ReflectiveOperationException e) {
+            return (Item) CONSTRUCTOR.invokeExact(value, version, timestamp);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
             throw unsupported(e);
         }
     }
 
-    private static IllegalStateException unsupported(Exception cause) {
+    private static IllegalStateException unsupported(Throwable cause) {
         return new IllegalStateException(
                 "Concord does not support this version of Hibernate; see docs/caches/hibernate.md", cause);
     }
