@@ -108,9 +108,9 @@ final class Bookshop {
         return statements;
     }
 
-    /** Loads the books that never change. */
+    /** Loads all books except the rare ones. */
     void fill() {
-        for (int id = 0; id < KEYS; id += PAGE) {
+        for (int id = 0; id < 2 * KEYS; id += PAGE) {
             query(Book.class, id);
         }
     }
