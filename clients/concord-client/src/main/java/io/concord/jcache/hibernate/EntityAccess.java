@@ -49,7 +49,11 @@ final class EntityAccess extends RowAccess implements EntityDataAccess {
 
     @Override
     public boolean insert(SharedSessionContractImplementor session, Object key, Object value, Object version) {
-        return written(session, key);
+        return TransactionContext.of(session).change(cache, key, change -> {
+                    change.isNewRow = true;
+                    change.uncommitted = value;
+                })
+                && getAccessType() == AccessType.TRANSACTIONAL;
     }
 
     @Override
@@ -67,7 +71,7 @@ final class EntityAccess extends RowAccess implements EntityDataAccess {
         if (getAccessType() == AccessType.READ_ONLY) {
             throw new UnsupportedOperationException("an entity that is cached as READ_ONLY cannot be updated");
         }
-        return written(session, key);
+        return written(session, key, value);
     }
 
     @Override

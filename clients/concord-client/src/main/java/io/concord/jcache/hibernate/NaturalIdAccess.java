@@ -36,7 +36,7 @@ final class NaturalIdAccess extends RowAccess implements NaturalIdDataAccess {
 
     @Override
     public boolean insert(SharedSessionContractImplementor session, Object key, Object id) {
-        return written(session, key);
+        return written(session, key, id);
     }
 
     @Override
@@ -46,7 +46,7 @@ final class NaturalIdAccess extends RowAccess implements NaturalIdDataAccess {
 
     @Override
     public boolean update(SharedSessionContractImplementor session, Object key, Object id) {
-        return written(session, key);
+        return written(session, key, id);
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,6 +36,10 @@ final class RegionCache {
     final RegionPolicy policy;
     final RowRequests requests;
     final ChangeMarks marks;
+
+    /** Counts the evictions by the application. It may have changed a row by JDBC, after its transaction wrote that row. */
+    final AtomicLong manualEvictions = new AtomicLong();
+
     private final CachedResults results;
     private final ResultParts parts;
     private final BackgroundFills fills;

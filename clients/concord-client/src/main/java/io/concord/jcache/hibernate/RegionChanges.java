@@ -23,6 +23,7 @@ final class RegionChanges {
 
     final RegionCache region;
     private final Map<Object, Change> changes = new LinkedHashMap<>();
+    private final long manualEvictions;
     private @Nullable Key mark;
 
     /** The change of one key. */
@@ -32,6 +33,12 @@ final class RegionChanges {
 
         /** Whether the key is a table. Earlier clients read the time of its last change. */
         boolean isTable;
+
+        /** Whether this transaction has inserted the entity, so that no other one can change it before the commit. */
+        boolean isNewRow;
+
+        /** The value of a new row as it was last written or loaded, if it is known. */
+        @Nullable Object uncommitted;
 
         /** The committed value, if it is known. */
         @Nullable Object value;
@@ -58,6 +65,7 @@ final class RegionChanges {
 
     RegionChanges(RegionCache region) {
         this.region = region;
+        this.manualEvictions = region.manualEvictions.get();
     }
 
     int size() {
@@ -66,6 +74,15 @@ final class RegionChanges {
 
     private boolean hasAll() {
         return changes.containsKey(RegionCache.ALL);
+    }
+
+    private boolean knowsValues() {
+        return !hasAll() && manualEvictions == region.manualEvictions.get();
+    }
+
+    @Nullable Change newRow(Object key) {
+        var change = changes.get(key);
+        return change != null && change.isNewRow && knowsValues() ? change : null;
     }
 
     Change of(Object key, Start start) {
@@ -126,7 +143,11 @@ final class RegionChanges {
         var evictions = each(
                 changes.values(),
                 (change, each) -> evict(change, each, timestamp).thenAccept(evicted -> {
-                    if (committed && change.value != null && change.isStoredAs(each) && evicted.unchanged()) {
+                    if (committed
+                            && knowsValues()
+                            && change.value != null
+                            && change.isStoredAs(each)
+                            && evicted.unchanged()) {
                         region.store(change.key, change.value, change.version, evicted.stamp());
                     }
                 }));

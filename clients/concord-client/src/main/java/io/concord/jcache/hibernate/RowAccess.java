@@ -52,6 +52,10 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
         if (stored instanceof Item item) {
             return item.isReadable(timestamp(session)) ? item.getValue() : null;
         }
+        if (stored == null && strategy == AccessType.TRANSACTIONAL) {
+            var newRow = TransactionContext.of(session).newRow(cache, key);
+            return newRow == null ? null : newRow.uncommitted;
+        }
         return stored;
     }
 
@@ -88,10 +92,13 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
         var context = TransactionContext.of(session);
         var start = context.startOfLoad();
         var entry = stored(value, version, timestamp);
-        return context.hasWritten()
-                ? !cache.isBypassed(key)
-                        && context.fillAfterCommit(() -> cache.fill(key, entry, version, start, replaces))
-                : cache.fill(key, entry, version, start, replaces);
+        if (!context.hasWritten()) {
+            // Hibernate's other strategies count a put even if the row is cached already.
+            return cache.fill(key, entry, version, start, replaces)
+                    || (strategy != AccessType.READ_WRITE && !minimal && !cache.isBypassed(key));
+        }
+        return !cache.isBypassed(key)
+                && context.fillAfterCommit(() -> cache.fill(key, entry, version, start, replaces));
     }
 
     /** A row can change outside of Hibernate. An equal one is not worth a write. */
@@ -109,7 +116,12 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
 
     @Override
     public void unlockItem(SharedSessionContractImplementor session, Object key, @Nullable SoftLock lock) {
-        remove(session, key);
+        var newRow = TransactionContext.of(session).newRow(cache, key);
+        if (newRow == null) {
+            remove(session, key);
+        } else {
+            committed(session, key, newRow.uncommitted, newRow.version);
+        }
     }
 
     @Override
@@ -117,12 +129,16 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
         TransactionContext.of(session).change(cache, key, change -> {
             change.isInsert = false;
             change.value = null;
+            change.uncommitted = null;
         });
     }
 
-    /** Records an insert or update. Returns whether Hibernate's statistics count a put now. */
-    boolean written(SharedSessionContractImplementor session, Object key) {
-        return TransactionContext.of(session).change(cache, key, change -> change.value = null)
+    /** Records an insert, an update, or the load of a new row. Returns whether Hibernate's statistics count a put now. */
+    boolean written(SharedSessionContractImplementor session, Object key, Object value) {
+        return TransactionContext.of(session).change(cache, key, change -> {
+                    change.value = null;
+                    change.uncommitted = change.isNewRow ? value : null;
+                })
                 && strategy == AccessType.TRANSACTIONAL;
     }
 

@@ -23,6 +23,7 @@ import org.hibernate.cache.spi.support.SimpleTimestamper;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The start and the changes of a session's transaction. The changes reach the cluster in one batch before the database's commit, and
@@ -162,6 +163,12 @@ final class TransactionContext implements CacheTransactionSynchronization {
             observeEnding();
         }
         return isDeferred;
+    }
+
+    /** Returns the change of an entity that this transaction has inserted, or null. */
+    synchronized RegionChanges.@Nullable Change newRow(RegionCache region, Object key) {
+        var own = changes.get(region);
+        return own == null ? null : own.newRow(key);
     }
 
     private void observeEnding() {
