@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param guarded is told the classes that are read only if the application uses them, see {@link Shapes#use}
  */
 record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded) {
-    static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+    private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
 

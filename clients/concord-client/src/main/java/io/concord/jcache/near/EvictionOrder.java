@@ -1,7 +1,5 @@
 package io.concord.jcache.near;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +12,8 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
 
     private Queue trial = new Queue();
     private Queue main = new Queue();
-    /** Fingerprints of recently removed keys. They skip the trial when they return. */
-    private final Set<Integer> removed = new LinkedHashSet<>();
+    /** These keys skip the trial when they return. */
+    private RemovedKeys removed = new RemovedKeys();
 
     /** An entry of a cache, compared by identity. */
     public abstract static class Item {
@@ -73,10 +71,7 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
 
     public void remove(T item) {
         Queue.leave(item);
-        removed.add(item.fingerprint);
-        while (removed.size() > trial.size + main.size) {
-            removed.remove(removed.iterator().next());
-        }
+        removed.add(item.fingerprint, trial.size + main.size);
     }
 
     /** Returns the next entry to evict. There must be one. */
@@ -97,6 +92,6 @@ public final class EvictionOrder<T extends EvictionOrder.Item> {
     public void clear() {
         trial = new Queue();
         main = new Queue();
-        removed.clear();
+        removed = new RemovedKeys();
     }
 }

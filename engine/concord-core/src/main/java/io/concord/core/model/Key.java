@@ -35,17 +35,17 @@ public final class Key implements Comparable<Key> {
 
     /** Returns a well-spread hash. Members exchange it, so it must never change. */
     public int fingerprint() {
-        return (int) continueFingerprint(0, text);
+        long state = 0;
+        for (int i = 0; i < text.length(); i++) {
+            state = continueFingerprint(state, text.charAt(i));
+        }
+        return (int) state;
     }
 
-    /** Computes a fingerprint in parts. The state begins at 0, and its low half is the fingerprint of the text so far. */
-    public static long continueFingerprint(long state, String text) {
-        long hash = state;
-        for (int i = 0; i < text.length(); i++) {
-            hash = (hash + text.charAt(i)) * 0x9E3779B97F4A7C15L;
-            hash ^= hash >>> 32;
-        }
-        return hash;
+    /** Returns the next state of a {@link #fingerprint}. The state begins at 0, and its low half is the fingerprint so far. */
+    public static long continueFingerprint(long state, char next) {
+        long hash = (state + next) * 0x9E3779B97F4A7C15L;
+        return hash ^ (hash >>> 32);
     }
 
     @Override
