@@ -277,6 +277,12 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     @Override
     public void dropLocalValues() {
         subscriber.dropValues();
+        caches.values().forEach(cache -> cache.open().wiring().store().opening().noteReset());
+        if (!closed && environment.connection().stamp() != 0) {
+            // With a stamp from before the reset, the next transaction could store nothing.
+            var read = environment.connection().read(new BatchOperation.Contains(PING, false));
+            read.handle((reply, failure) -> true).toCompletableFuture().join();
+        }
     }
 
     /** Removes a closed cache from this manager. */

@@ -23,7 +23,7 @@ public interface EmbeddedLink extends AutoCloseable {
             return () -> {};
         }
 
-        /** Drops the values of local caches, because a test has reset the store. */
+        /** Drops local values and all knowledge of shared ones, because a test has reset the store. */
         default void dropLocalValues() {}
 
         @Override

@@ -39,7 +39,7 @@ final class BackgroundFills {
             CompletableFuture<ChangeMarks.Snapshot> marks,
             Predicate<Object> replaces) {}
 
-    private record Present(@Nullable Object version, long sinceNanos) {}
+    private record Present(@Nullable Object version, long sinceNanos, int epoch) {}
 
     BackgroundFills(RowRequests requests, RegionPolicy policy, Function<Object, Key> names) {
         this.requests = requests;
@@ -51,6 +51,7 @@ final class BackgroundFills {
     boolean isPresent(Object key, @Nullable Object version, long nowNanos) {
         var known = present.get(key);
         return known != null
+                && known.epoch() == requests.epoch()
                 && nowNanos - known.sinceNanos() < PRESENT_NANOS
                 && Objects.deepEquals(known.version(), version);
     }
@@ -73,7 +74,7 @@ final class BackgroundFills {
         if (present.size() >= QUEUED_MAX) {
             present.clear();
         }
-        present.put(fill.key(), new Present(version, fill.start().nanos()));
+        present.put(fill.key(), new Present(version, fill.start().nanos(), requests.epoch()));
         queued.put(fill.key(), fill);
         sendNext();
         return true;

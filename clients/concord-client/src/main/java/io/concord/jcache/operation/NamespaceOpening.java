@@ -29,6 +29,7 @@ public final class NamespaceOpening implements AutoCloseable {
     private volatile boolean open;
     private volatile boolean reopens;
     private final AtomicInteger forgottenClusters = new AtomicInteger();
+    private final AtomicInteger resets = new AtomicInteger();
 
     /** The refusal of a full store to create the namespace. Earlier releases refuse that even if the namespace exists. */
     private volatile @Nullable Throwable noRoom;
@@ -76,6 +77,15 @@ public final class NamespaceOpening implements AutoCloseable {
         forgottenClusters.incrementAndGet();
         open = false;
         attempt.outdated = true;
+    }
+
+    /** Notes that a test has reset the embedded store. */
+    public void noteReset() {
+        resets.incrementAndGet();
+    }
+
+    int epoch() {
+        return resets.get() + forgottenClusters.get();
     }
 
     /** See {@link io.concord.jcache.api.ConcordCache#useForResults}. */

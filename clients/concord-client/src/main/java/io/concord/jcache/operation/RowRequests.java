@@ -37,6 +37,11 @@ public final class RowRequests {
         this.tooOldUntilNanos = connection().nanoTime();
     }
 
+    /** Returns a number that changes when the store is reset or replaced. */
+    public int epoch() {
+        return store.opening().epoch();
+    }
+
     public StoreConnection connection() {
         return store.connection();
     }
