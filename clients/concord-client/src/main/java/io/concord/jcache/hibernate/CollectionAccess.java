@@ -26,21 +26,15 @@ final class CollectionAccess extends RowAccess implements CollectionDataAccess {
      * Hibernate would leave the old collection in the other JVMs.
      */
     @Override
-    public boolean putFromLoad(
-            SharedSessionContractImplementor session,
-            Object key,
-            Object value,
-            @Nullable Object version,
-            boolean minimal) {
-        var context = TransactionContext.of(session);
-        if (context.hasWritten()) {
+    public @Nullable Object get(SharedSessionContractImplementor session, Object key) {
+        var cached = super.get(session, key);
+        if (cached == null && TransactionContext.of(session).hasWritten()) {
             var role = session.getFactory().getMappingMetamodel().getCollectionDescriptor(rolePath);
-            if (role.isInverse() && context.hasWrittenAny(role.getCollectionSpaces())) {
+            if (role.isInverse() && TransactionContext.of(session).hasWrittenAny(role.getCollectionSpaces())) {
                 remove(session, key);
-                return false;
             }
         }
-        return super.putFromLoad(session, key, value, version, minimal);
+        return cached;
     }
 
     @Override

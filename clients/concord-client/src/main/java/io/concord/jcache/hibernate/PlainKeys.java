@@ -74,7 +74,9 @@ final class PlainKeys {
 
     /** Returns the fingerprint of a {@link RowKey}; empty if only its name can tell it. */
     static OptionalInt fingerprint(Object key) {
-        var bytes = key instanceof RowKey row ? serialized(row.form()) : null;
+        var bytes = key instanceof RowKey row && row.form() instanceof BasicCacheKeyImplementation
+                ? serialized(row.form())
+                : null;
         return bytes == null ? OptionalInt.empty() : FINGERPRINTS.of(bytes);
     }
 
