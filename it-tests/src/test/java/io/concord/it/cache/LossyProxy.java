@@ -27,6 +27,7 @@ public final class LossyProxy implements AutoCloseable {
     private final ServerSocket front;
     private final AtomicInteger lost = new AtomicInteger();
     private final AtomicInteger upgrades = new AtomicInteger();
+    private final AtomicInteger sent = new AtomicInteger();
     private volatile boolean cut;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
@@ -74,6 +75,11 @@ public final class LossyProxy implements AutoCloseable {
         return lost.get();
     }
 
+    /** Returns how often bytes of a client have arrived: at least once for each round trip. */
+    public int sent() {
+        return sent.get();
+    }
+
     /** Returns how many connections have become WebSockets. */
     public int upgrades() {
         return upgrades.get();
@@ -119,7 +125,7 @@ public final class LossyProxy implements AutoCloseable {
             closeBoth(client, server);
             return;
         }
-        threads.execute(() -> pass(client, server, () -> true));
+        threads.execute(() -> pass(client, server, () -> sent.incrementAndGet() > 0));
         threads.execute(() -> pass(server, client, () -> random.nextInt(oneIn) > 0));
     }
 

@@ -16,9 +16,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.h2.tools.Server;
+import org.hibernate.CacheMode;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that two JVMs with Hibernate share one second-level cache, with the files that {@code docs/caches/hibernate.md} shows. The first
@@ -29,27 +31,46 @@ import org.junit.jupiter.api.io.TempDir;
 class HibernateIT {
     private static final String DOCUMENT = "docs/caches/hibernate.md";
 
-    @Test
-    void two_jvms_share_cached_entities_and_queries_and_see_every_change(@TempDir Path files) throws Exception {
-        configure(files);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void two_jvms_cache_entities_and_queries_and_see_every_change(boolean shared, @TempDir Path files)
+            throws Exception {
+        configure(files, shared);
         var database = database();
-        try (var first = start(files, database, "create", Map.of("CONCORD_ENDPOINTS", Bookshop.STORE));
-                var second = start(files, database, "none", accessToTheStoreOf(first))) {
+        try (var first = start(
+                        files, database, "create", CacheMode.NORMAL, Map.of("CONCORD_ENDPOINTS", Bookshop.STORE));
+                var second = start(
+                        files,
+                        database,
+                        "none",
+                        shared ? CacheMode.GET : CacheMode.NORMAL,
+                        accessToTheStoreOf(first))) {
             assertThat(first.execute("add 1 Dune")).startsWith("added");
-            first.execute("read 1");
-
-            assertThat(second.execute("read 1")).isEqualTo("isbn-1 Dune [Alice], 0 statements");
-            assertThat(second.execute("find 1")).isEqualTo("isbn-1 Dune [Alice], 0 statements");
+            // With shared values, only the first JVM stores, so the hits of the second prove the sharing.
+            for (var command : List.of("read 1", "find 1")) {
+                awaitHit(first, command, "isbn-1 Dune [Alice]");
+                awaitHit(second, command, "isbn-1 Dune [Alice]");
+            }
 
             assertThat(first.execute("titles")).isEqualTo("[Dune], 1 statements");
-            assertThat(second.execute("titles")).isEqualTo("[Dune], 0 statements");
+            awaitHit(first, "titles", "[Dune]");
+            awaitHit(second, "titles", "[Dune]");
 
             assertThat(second.execute("rename 1 Dune Messiah")).startsWith("renamed");
-            assertThat(first.execute("read 1")).isEqualTo("isbn-1 Dune Messiah [Alice], 0 statements");
+            awaitHit(first, "read 1", "isbn-1 Dune Messiah [Alice]");
             assertThat(first.execute("titles")).isEqualTo("[Dune Messiah], 1 statements");
         } finally {
             database.stop();
         }
+    }
+
+    /** Fills take place in the background. The first wrong answer fails. */
+    private static void awaitHit(OtherJvm jvm, String command, String expected) {
+        Wallets.eventually().until(() -> {
+            var answer = jvm.execute(command);
+            assertThat(answer).startsWith(expected + ", ");
+            return answer.endsWith(", 0 statements");
+        });
     }
 
     /** Starts a server for a database in memory, which lasts until this JVM ends. */
@@ -59,12 +80,17 @@ class HibernateIT {
     }
 
     /** Writes the documented files without the endpoints and the token, which the environment sets. */
-    private void configure(Path files) throws IOException {
+    private void configure(Path files, boolean shared) throws IOException {
         var documented = Examples.of(DOCUMENT, "properties");
         Files.writeString(files.resolve("hibernate.properties"), documented.get(0));
+        var filter = documented.stream()
+                .filter(block -> block.contains("serial-filter"))
+                .findFirst()
+                .orElseThrow();
         Files.writeString(
                 files.resolve("concord.properties"),
-                documented.get(1).replaceAll("(?m)^concord.client.(endpoints|token-file)=.*\n", ""));
+                (shared ? filter : documented.get(1))
+                        .replaceAll("(?m)^concord.client.(endpoints|token-file)=.*\n", ""));
     }
 
     private static Map<String, String> accessToTheStoreOf(OtherJvm jvm) throws IOException {
@@ -74,7 +100,7 @@ class HibernateIT {
         return Map.of("CONCORD_ENDPOINTS", access[0], "CONCORD_TOKEN", token);
     }
 
-    private OtherJvm start(Path files, Server database, String schema, Map<String, String> environment)
+    private OtherJvm start(Path files, Server database, String schema, CacheMode mode, Map<String, String> environment)
             throws IOException {
         return OtherJvm.start(
                 Bookshop.class,
@@ -83,6 +109,7 @@ class HibernateIT {
                         "-Dhibernate.connection.url=jdbc:h2:tcp://127.0.0.1:" + database.getPort()
                                 + "/mem:shop;DB_CLOSE_DELAY=-1",
                         "-Dhibernate.hbm2ddl.auto=" + schema,
+                        "-Djakarta.persistence.cache.storeMode=" + mode.getJpaStoreMode(),
                         "-Dhibernate.generate_statistics=true"),
                 environment);
     }

@@ -105,7 +105,9 @@ class HibernateReleasesIT {
 
     @Test
     void a_restart_with_the_same_mapping_uses_the_entries() {
-        read(start("read-write", Map.of()));
+        try (var stopped = start("read-write", Map.of())) {
+            read(stopped);
+        }
         var again = start("read-write", Map.of());
 
         read(again);
@@ -142,7 +144,9 @@ class HibernateReleasesIT {
             old.find(Customer.class, 1);
         });
 
-        assertThat(first.getStatistics().getSecondLevelCachePutCount()).isZero();
+        first.close();
+
+        assertThat(read(start("read-write", Map.of()))).isEqualTo("alice 1 [tag], natural id 1, query 1");
     }
 
     @Test

@@ -1,0 +1,187 @@
+package io.concord.it.hibernate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.it.BesideSharedCluster;
+import io.concord.jcache.ConcordCachingProvider;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import javax.cache.configuration.MutableConfiguration;
+import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An application with Hibernate keeps working when its cache cannot. */
+@BesideSharedCluster
+@ParameterizedClass
+@ValueSource(strings = {"shared", "local"})
+class HibernateFailuresIT {
+    private static final Map<String, String> IMPATIENT =
+            Map.of("concord.client.on-unavailable", "miss", "concord.client.timeout-millis", "300");
+
+    @AutoClose
+    private static final EmbeddedConcord STORE = EmbeddedConcord.builder()
+            .setting("concord.limits.value-bytes-max", "200000")
+            .setting("concord.limits.store-bytes-max", "2000000")
+            .start();
+
+    @AutoClose
+    private final Wallets wallets;
+
+    private final String values;
+
+    HibernateFailuresIT(String values) throws SQLException {
+        wallets = new Wallets(STORE, values);
+        this.values = values;
+    }
+
+    @Test
+    void an_instance_starts_and_works_in_an_outage_and_resends_its_evictions() throws IOException {
+        var reader = wallets.start(Map.of());
+        var id = wallets.add(reader);
+        SessionFactory writer;
+
+        var outage = STORE.makeUnavailable();
+        try (outage) {
+            writer = wallets.start(IMPATIENT);
+            WalletChange.UPDATE.commit(writer, id);
+            wallets.assertCurrent(id, writer);
+        }
+
+        awaitCurrent(id, reader);
+        wallets.assertCurrentUntilCached(id, writer, reader);
+    }
+
+    @Test
+    void an_instance_that_is_cut_off_reads_its_own_changes_and_resends_its_evictions() throws IOException {
+        var reader = wallets.start(Map.of());
+        var writer = wallets.start(IMPATIENT);
+        var id = wallets.add(reader, writer);
+
+        wallets.networkOf(writer).cut();
+        for (var change : List.of(WalletChange.COLLECTION, WalletChange.HQL)) {
+            change.commit(writer, id);
+            wallets.assertCurrent(id, writer);
+        }
+        wallets.networkOf(writer).mend();
+
+        awaitCurrent(id, reader);
+        wallets.assertCurrentUntilCached(id, writer, reader);
+    }
+
+    @Test
+    void a_writer_that_stops_between_its_commit_and_its_eviction_leaves_no_old_row() throws Exception {
+        var small = Map.of(
+                Wallets.PREFIX,
+                values,
+                "concord.client.caches.%s.%s.max-entries".formatted(values, Wallet.class.getName()),
+                "3");
+        var reader = wallets.start(small);
+        var writer = wallets.start(small);
+        var id = wallets.add(reader, writer);
+
+        try (var connection = wallets.connect()) {
+            InvocationHandler aroundCommit = (proxy, method, arguments) -> {
+                if (!method.getName().equals("commit")) {
+                    return method.invoke(connection, arguments);
+                }
+                // Neither a clear nor a full region may remove the writer's marks.
+                reader.getCache().evictAllRegions();
+                for (var i = 0; i < 5; i++) {
+                    var other = wallets.add();
+                    Runnable find = () -> reader.inTransaction(session -> session.find(Wallet.class, other));
+                    Wallets.eventually().until(() -> Wallets.statements(reader, find) == 0);
+                    wallets.assertCurrent(id, reader);
+                }
+                connection.commit();
+                wallets.assertCurrent(id, reader);
+                return null;
+            };
+            var observed = (Connection) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {Connection.class}, aroundCommit);
+            try (var session = writer.withOptions().connection(observed).openSession()) {
+                session.beginTransaction();
+                WalletChange.UPDATE.flush(session, id);
+                WalletChange.COLLECTION.flush(session, id);
+                session.getTransaction().commit();
+            }
+        }
+    }
+
+    @Test
+    void an_entity_that_grows_too_large_is_read_from_the_database() throws IOException {
+        var instance = wallets.start(Map.of());
+        var id = wallets.add(instance);
+
+        instance.inTransaction(session -> session.find(Wallet.class, id).note = "n".repeat(300_000));
+
+        for (var i = 0; i < 2; i++) {
+            instance.inTransaction(
+                    session -> assertThat(session.find(Wallet.class, id).note).hasSize(300_000));
+        }
+    }
+
+    @Test
+    void an_entity_with_a_lazy_attribute_is_found() throws IOException {
+        wallets.sql("create table Report (id bigint, text varchar); insert into Report values (1, 'long')");
+        var instance =
+                wallets.start(Map.of("jakarta.persistence.sharedCache.mode", "ALL"), CachedEntitiesIT.Report.class);
+
+        Runnable find = () -> instance.inTransaction(session ->
+                assertThat(session.find(CachedEntitiesIT.Report.class, 1L)).isNotNull());
+
+        Wallets.eventually().until(() -> Wallets.statements(instance, find) == 0);
+    }
+
+    @Test
+    void regions_make_room_in_a_full_store() throws IOException {
+        var instance = wallets.start(Map.of());
+
+        for (var i = 0; i < 15; i++) {
+            var id = wallets.add();
+            instance.inTransaction(session -> session.find(Wallet.class, id).note = "n".repeat(180_000));
+            wallets.assertCurrentUntilCached(id, instance);
+        }
+    }
+
+    @Test
+    void a_store_that_is_full_of_other_data_fails_no_transaction() throws IOException {
+        var reader = wallets.start(Map.of());
+        var writer = wallets.start(Map.of());
+        var id = wallets.add(reader, writer);
+
+        try (var manager = new ConcordCachingProvider().getCacheManager(URI.create(STORE.address()), null)) {
+            var files = manager.createCache("files", new MutableConfiguration<String, byte[]>());
+            try {
+                for (var bytes : List.of(190_000, 10_000, 500, 1)) {
+                    assertThatThrownBy(() -> {
+                                for (var i = 0; i < 1000; i++) {
+                                    files.put(bytes + "-" + i, new byte[bytes]);
+                                }
+                            })
+                            .hasMessageContaining("full");
+                }
+                for (var change : List.of(WalletChange.UPDATE, WalletChange.NATIVE)) {
+                    change.commit(writer, id);
+                    wallets.assertCurrent(id, reader, writer);
+                }
+            } finally {
+                manager.destroyCache("files");
+            }
+        }
+    }
+
+    private void awaitCurrent(int id, SessionFactory reader) {
+        Wallets.eventually().untilAsserted(() -> wallets.assertCurrent(id, reader));
+    }
+}
