@@ -40,6 +40,10 @@ public final class OtherJvm implements AutoCloseable {
             throws IOException {
         var command = command(files + File.pathSeparator + CLASS_PATH, main, arguments);
         command.addAll(1, options);
+        return start(command, environment);
+    }
+
+    static OtherJvm start(List<String> command, Map<String, String> environment) throws IOException {
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().putAll(environment);
         return new OtherJvm(builder.start());

@@ -50,13 +50,18 @@ final class VersionClients implements AutoCloseable {
     }
 
     private void run(int number, List<String> command) throws IOException {
-        if (running.containsKey(number)) {
-            process(number).close();
-        }
+        kill(number);
         var file = files.resolve(logs.size() + ".txt");
         var log = new VersionLog(file);
         running.put(number, new Running(ClientProcess.start(host, command, file), log, command));
         logs.add(log);
+    }
+
+    void kill(int number) throws IOException {
+        var client = running.remove(number);
+        if (client != null) {
+            client.process().close();
+        }
     }
 
     ClientProcess process(int number) {
@@ -128,7 +133,8 @@ final class VersionClients implements AutoCloseable {
                 files, history.size(), hits(), history.count(VersionCall.Kind.WRITTEN));
     }
 
-    private void read() throws IOException {
+    /** Adds the new output of all processes to the history. */
+    void read() throws IOException {
         for (var log : logs) {
             log.readInto(history);
         }

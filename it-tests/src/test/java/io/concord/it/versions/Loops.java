@@ -25,12 +25,12 @@ public final class Loops implements AutoCloseable {
                 task -> new Thread(task, "loop").start()));
     }
 
-    static void pause(Duration max) {
+    public static void pause(Duration max) {
         LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(max.toNanos()));
     }
 
     /** Waits until standard input ends or a step fails. */
-    void awaitEndOfInput() {
+    public void awaitEndOfInput() {
         var input =
                 CompletableFuture.supplyAsync(() -> new Scanner(System.in, StandardCharsets.UTF_8).hasNext(), task -> {
                     var thread = new Thread(task, "input");

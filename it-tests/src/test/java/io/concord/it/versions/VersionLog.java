@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** Follows the growing output of a process. Each line is a {@link VersionCall}, or the number of hits so far. */
 public final class VersionLog {
-    static final String HITS = "hits ";
+    public static final String HITS = "hits ";
 
     private final Path file;
     private long position;
