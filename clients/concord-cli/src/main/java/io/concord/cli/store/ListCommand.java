@@ -8,6 +8,7 @@ import io.concord.core.model.CodePointOrder;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.Headers;
 import io.concord.core.protocol.QueryParameters;
+import io.concord.core.protocol.readable.ReadableKey;
 import io.concord.transport.Request;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -208,7 +209,15 @@ public final class ListCommand extends RemoteCommand {
                 Escaped.text(entry.getString("key")),
                 String.valueOf(entry.get("revision")),
                 String.valueOf(entry.get(values ? "version" : "bytes")),
-                Escaped.text(values ? JsonValues.value(entry) : entry.getString("contentType")));
+                Escaped.text(
+                        values
+                                ? JsonValues.value(entry)
+                                : entry.getString("contentType") + meaning(entry.getString("key"))));
+    }
+
+    /** Explains a serialized key at the end of its row. The first column keeps the key that other commands take. */
+    private static String meaning(String key) {
+        return key.contains("j:rO0AB") ? "  " + ReadableKey.of(key).text() : "";
     }
 
     /** Without {@code String.format}, which would take a quarter of the time for a long list. */

@@ -3,13 +3,15 @@ package io.concord.core.state;
 import io.concord.core.format.Utf8;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Limits;
+import io.concord.core.model.TextMatcher;
 import io.concord.core.model.TextRule;
+import io.concord.core.protocol.readable.ReadableKey;
 import io.concord.core.state.RangePage.Rest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the entries whose key or value contains a text, ignoring case. There is no index, so each page has a limit of work. */
+/** Finds the entries whose key, {@link ReadableKey} or value contains a text, ignoring case. There is no index, so each page has a limit of work. */
 public final class Search {
     /** The maximum number of entries that a page examines. */
     public static final int ENTRIES_MAX = 10_000;
@@ -22,7 +24,12 @@ public final class Search {
     private final String text;
 
     public Search(String text) {
-        this.text = TEXT_RULE.check(text);
+        this.text = checked(text);
+    }
+
+    /** Refuses an empty or overlong search text. */
+    public static String checked(String text) {
+        return TEXT_RULE.check(text);
     }
 
     /**
@@ -37,7 +44,9 @@ public final class Search {
         long bytes = 0;
         for (var each = range.iterator(); each.hasNext(); ) {
             var entry = each.next();
-            if (matcher.isIn(entry.key().text()) || matcher.isIn(entry.value().asByteBuffer())) {
+            if (matcher.isIn(entry.key().text())
+                    || matcher.isIn(entry.value().asByteBuffer())
+                    || ReadableKey.of(entry).contains(matcher)) {
                 found.add(entry);
             }
             examined++;

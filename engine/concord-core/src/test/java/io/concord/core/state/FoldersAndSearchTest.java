@@ -10,6 +10,7 @@ import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Lifetime;
+import io.concord.core.model.TextMatcher;
 import io.concord.core.model.Value;
 import io.concord.core.state.RangePage.Folder;
 import java.util.ArrayList;

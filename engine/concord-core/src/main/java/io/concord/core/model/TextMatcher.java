@@ -1,4 +1,4 @@
-package io.concord.core.state;
+package io.concord.core.model;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * Looks for a text in other texts, ignoring case as {@link String#equalsIgnoreCase} does. The time is linear for any input
  * (Knuth, Morris and Pratt, Fast Pattern Matching in Strings, 1977), and values are not copied. Not thread-safe.
  */
-final class TextMatcher {
+public final class TextMatcher {
     private static final int CHUNK_CHARS = 4096;
 
     private final int[] wanted;
@@ -23,7 +23,7 @@ final class TextMatcher {
     private final CharBuffer chunk = CharBuffer.allocate(CHUNK_CHARS);
 
     /** @param text not empty */
-    TextMatcher(String text) {
+    public TextMatcher(String text) {
         wanted = text.codePoints().map(TextMatcher::folded).toArray();
         fallback = new int[wanted.length];
         for (int matched = 2; matched < wanted.length; matched++) {
@@ -31,12 +31,12 @@ final class TextMatcher {
         }
     }
 
-    boolean isIn(String text) {
+    public boolean isIn(String text) {
         return scan(0, text) == wanted.length;
     }
 
     /** Reads the bytes as UTF-8. Malformed bytes count as U+FFFD, so the text parts of a binary value are found, too. */
-    boolean isIn(ByteBuffer bytes) {
+    public boolean isIn(ByteBuffer bytes) {
         decoder.reset();
         int matched = 0;
         while (bytes.hasRemaining() && matched < wanted.length) {
