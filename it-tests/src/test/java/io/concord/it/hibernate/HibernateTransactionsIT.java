@@ -126,8 +126,6 @@ class HibernateTransactionsIT {
             wallets.sql("update Wallet set balance = 7, code = code || 'x' where id = " + id);
             writer.getCache().evictAllRegions();
         });
-        // A query counts from its own start, which was after the eviction.
-        writer.getCache().evictQueryRegions();
 
         wallets.assertCurrentUntilCached(id, reader, writer);
     }

@@ -3,6 +3,7 @@ package io.concord.jcache.hibernate;
 import io.concord.jcache.local.LocalCache;
 import io.concord.transport.StoreConnection;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -19,11 +20,18 @@ final class QueryStorage extends RegionStorage {
     private final StoreConnection connection;
     private final ColumnTypes types;
 
+    /** The stamp after the opening. Hibernate creates a named region within the first transaction that uses it. */
+    private final CompletableFuture<Long> opened;
+
     QueryStorage(RegionCache region, RegionCache tables) {
         super(region);
         this.tables = tables;
         this.types = new ColumnTypes(region.policy::notStored);
         this.connection = region.requests.connection();
+        this.opened = region.requests
+                .open()
+                .handle((open, failure) -> connection.stamp())
+                .toCompletableFuture();
     }
 
     private Object key(Object key) {
@@ -34,7 +42,6 @@ final class QueryStorage extends RegionStorage {
     public @Nullable Object getFromCache(Object key, SharedSessionContractImplementor session) {
         var context = TransactionContext.of(session);
         var stored = region.get(key(key));
-        context.queryStamp = connection.stamp();
         if (!(stored instanceof Object[] entry)
                 || !entry[1].equals(connection.clusterId())
                 || tables.policy.isOffline()) {
@@ -84,7 +91,7 @@ final class QueryStorage extends RegionStorage {
                 connection.clusterStamp(marks.stampFor(start)),
                 Stream.concat(marks.marked().stream(), uncommitted).toArray(String[]::new)
             };
-            region.store(key(key), entry, null, Math.max(start.stamp(), context.queryStamp));
+            region.store(key(key), entry, null, Math.max(start.stamp(), opened.getNow(0L)));
         }
     }
 }

@@ -35,10 +35,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
 
     private static final int WAITING_FILLS_MAX = 1_000;
 
-    /** The stamp at the last read of a query's result. */
-    long queryStamp;
-
-    /** Tells whether a table has changed after that result was loaded. */
+    /** Tells whether a table has changed since the load of the query result that was read last. */
     Predicate<Object> outdatesQuery = table -> true;
 
     private final SharedSessionContractImplementor session;
