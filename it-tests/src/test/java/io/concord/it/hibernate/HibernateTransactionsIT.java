@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.hibernate.CacheMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AutoClose;
@@ -263,13 +264,17 @@ class HibernateTransactionsIT {
         return instance.fromTransaction(session -> session.find(Wallet.class, id).balance);
     }
 
-    private static void loadOvertakenBy(int id, Runnable change) throws SQLException {
+    private void loadOvertakenBy(int id, Runnable change) throws SQLException {
         try (var connection = wallets.connect();
                 var session = reader.withOptions().connection(connection).openSession()) {
             connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
             session.beginTransaction();
             var old = Wallets.expected(connection, id);
             change.run();
+            // As with other providers, only READ_WRITE hides a newer cached row from an older transaction.
+            if (strategy.equals("transactional")) {
+                session.setCacheMode(CacheMode.PUT);
+            }
             assertThat(Wallet.read(session, id)).isEqualTo(old);
             session.getTransaction().commit();
         }

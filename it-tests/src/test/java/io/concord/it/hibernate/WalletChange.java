@@ -14,7 +14,8 @@ enum WalletChange {
     UPDATE_THEN_LOCK,
     HQL,
     NATIVE,
-    NATIVE_COLLECTION;
+    NATIVE_COLLECTION,
+    NATIVE_NAMING_ITS_TABLE;
 
     /** Sends the change to the database, without a commit. */
     void flush(Session session, int id) {
@@ -35,6 +36,11 @@ enum WalletChange {
                 session.createMutationQuery(update).setParameter("id", id).executeUpdate();
             case NATIVE_COLLECTION ->
                 session.createNativeMutationQuery("insert into Wallet_owners values (:id, 'bob')")
+                        .setParameter("id", id)
+                        .executeUpdate();
+            case NATIVE_NAMING_ITS_TABLE ->
+                session.createNativeQuery("insert into Wallet_owners values (:id, 'bob')", Object.class)
+                        .addSynchronizedQuerySpace("Wallet_owners")
                         .setParameter("id", id)
                         .executeUpdate();
             case NATIVE ->

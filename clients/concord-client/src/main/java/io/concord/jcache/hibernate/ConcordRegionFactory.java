@@ -182,7 +182,7 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
     @Override
     public CacheTransactionSynchronization createTransactionContext(SharedSessionContractImplementor session) {
         var used = connection;
-        return used == null ? super.createTransactionContext(session) : new TransactionContext(session, used);
+        return used == null ? super.createTransactionContext(session) : new TransactionContext(session, used, this);
     }
 
     @Override

@@ -13,7 +13,6 @@ import org.hibernate.cache.spi.entry.StandardCacheEntryImpl;
 import org.hibernate.cache.spi.support.AbstractCachedDomainDataAccess;
 import org.hibernate.cache.spi.support.AbstractReadWriteAccess.Item;
 import org.hibernate.cache.spi.support.DomainDataRegionTemplate;
-import org.hibernate.cache.spi.support.SimpleTimestamper;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +49,11 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
     public @Nullable Object get(SharedSessionContractImplementor session, Object key) {
         var stored = getStorageAccess().getFromCache(key, session);
         if (stored instanceof Item item) {
-            return item.isReadable(timestamp(session)) ? item.getValue() : null;
+            // An item from the future shows a wrong clock. It is current all the same.
+            return item.isReadable(timestamp(session))
+                            || !item.isReadable(getRegion().getRegionFactory().nextTimestamp())
+                    ? item.getValue()
+                    : null;
         }
         if (stored == null && strategy == AccessType.TRANSACTIONAL) {
             var newRow = TransactionContext.of(session).newRow(cache, key);
@@ -147,7 +150,7 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
             SharedSessionContractImplementor session, Object key, @Nullable Object value, @Nullable Object version) {
         var stored = value == null || strategy == AccessType.NONSTRICT_READ_WRITE
                 ? null
-                : stored(value, version, SimpleTimestamper.next());
+                : stored(value, version, getRegion().getRegionFactory().nextTimestamp());
         return TransactionContext.of(session).change(cache, key, change -> {
                     change.value = stored;
                     change.version = version;

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.hibernate.SessionEventListener;
 import org.hibernate.StatelessSession;
 import org.hibernate.cache.spi.CacheTransactionSynchronization;
-import org.hibernate.cache.spi.support.SimpleTimestamper;
+import org.hibernate.cache.spi.RegionFactory;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
@@ -40,11 +40,12 @@ final class TransactionContext implements CacheTransactionSynchronization {
 
     private final SharedSessionContractImplementor session;
     private final StoreConnection connection;
+    private final RegionFactory clock;
     private final Map<RegionCache, RegionChanges> changes = new LinkedHashMap<>();
     private final List<Runnable> waitingFills = new ArrayList<>();
     private final Set<String> writtenTables = new HashSet<>();
     private Start start;
-    private long timestamp = SimpleTimestamper.next();
+    private long timestamp;
     private boolean isJoined;
     private boolean isObserving;
     private boolean hasWritten;
@@ -53,9 +54,11 @@ final class TransactionContext implements CacheTransactionSynchronization {
     /** Whether the connection may keep the snapshot of a load since the start. */
     private boolean hasLoaded;
 
-    TransactionContext(SharedSessionContractImplementor session, StoreConnection connection) {
+    TransactionContext(SharedSessionContractImplementor session, StoreConnection connection, RegionFactory clock) {
         this.session = session;
         this.connection = connection;
+        this.clock = clock;
+        this.timestamp = clock.nextTimestamp();
         this.start = new Start(connection.stamp(), connection.nanoTime());
     }
 
@@ -91,7 +94,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
             seesStatements = true;
             session.getEventListenerManager().addListener(new StatelessWrites(session));
         }
-        timestamp = SimpleTimestamper.next();
+        timestamp = clock.nextTimestamp();
         if (!hasLoaded) {
             restart();
         }
