@@ -41,6 +41,8 @@ tags:
     description: "Entries: a key with a value. A value is stored and returned byte for byte with its content type."
   - name: namespaces
     description: Namespaces. Each has its own keys, limits and default time to live.
+  - name: caches
+    description: The caches of applications, for operators.
   - name: leases
     description: Leases. A lease expires unless its owner renews it, and its entries are deleted with it.
   - name: coordination
@@ -1022,6 +1024,72 @@ paths:
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
         '504': { $ref: '#/components/responses/Timeout' }
+  /v1/caches:
+    get:
+      operationId: listCaches
+      tags: [caches]
+      summary: Lists the caches that the caller may read, or shows one with its details
+      x-concord-role: concord-reader
+      description: Each member answers for the whole cluster, also without a leader. Its counts begin at its own start.
+      parameters:
+        - name: namespace
+          in: query
+          description: Shows only this cache, with its minutes, settings and instances
+          schema: { type: string }
+          example: default
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200':
+          description: The caches
+          headers:
+            Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Caches' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoNamespace' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/caches/reports:
+    post:
+      operationId: reportCaches
+      tags: [caches]
+      summary: Takes the counts and settings of an instance's caches
+      x-concord-role: concord-reader
+      description: The Java client sends this every five seconds. The member ignores caches of which the caller may read nothing.
+      parameters:
+        - $ref: '#/components/parameters/timeout'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/InstanceReport' }
+            examples:
+              shop:
+                value:
+                  id: 1fc1d71416dcc798
+                  application: shop
+                  number: 1
+                  caches: [{ namespace: prices, mode: shared, counts: { hits: 120, misses: 3 } }]
+      responses:
+        '200':
+          description: The report is counted
+          headers:
+            Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/InstanceReportTaken' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
   /v1/leases:
     get:
       operationId: listLeases
@@ -6221,6 +6289,130 @@ components:
       properties:
         rulesRevision: { $ref: '#/components/schemas/Count' }
         rules: { type: array, items: { $ref: '#/components/schemas/Rule' } }
+    Caches:
+      type: object
+      additionalProperties: false
+      required: [time, since, recentSeconds, caches]
+      properties:
+        time: { type: string, format: date-time }
+        since: { type: string, format: date-time, description: When the member began to count }
+        recentSeconds: { type: integer, format: int64 }
+        incomplete: { type: boolean, description: The member has no room for some instances or caches }
+        caches: { type: array, items: { $ref: '#/components/schemas/Cache' } }
+    Cache:
+      type: object
+      additionalProperties: false
+      required: [namespace, modes, applications, instanceCount, entries, bytes, localEntries, source, lastMinute, recent, hitRates, delays]
+      properties:
+        namespace: { type: string }
+        modes: { type: array, items: { type: string } }
+        applications: { type: array, items: { type: string } }
+        instanceCount: { type: integer, format: int64 }
+        entries: { type: integer, format: int64 }
+        bytes: { type: integer, format: int64 }
+        localEntries: { type: integer, format: int64 }
+        source: { type: string, enum: [instances, members], description: Who has counted the hits and misses }
+        lastMinute: { $ref: '#/components/schemas/CacheCounts' }
+        recent: { $ref: '#/components/schemas/CacheCounts' }
+        hitRates:
+          description: One for each of the last 60 minutes, the oldest first; null without calls
+          type: array
+          items: { type: [number, "null"] }
+        fellAt: { type: string, format: date-time, description: Since when the hit rate is 20 points lower than before }
+        delays: { type: integer, format: int64, description: How often its instances delayed writers in the last ten minutes }
+        minutes: { type: array, items: { $ref: '#/components/schemas/CacheCounts' } }
+        settings: { type: array, items: { $ref: '#/components/schemas/CacheSetting' } }
+        instances: { type: array, items: { $ref: '#/components/schemas/CacheInstance' } }
+    CacheCounts:
+      type: object
+      properties:
+        time: { type: string, format: date-time, description: The beginning of a minute }
+        hits: { type: integer, format: int64 }
+        misses: { type: integer, format: int64 }
+        hitRate: { type: number }
+        loads: { type: integer, format: int64 }
+        loadMillis: { type: integer, format: int64, description: The time of all loads together }
+        notStored: { type: integer, format: int64, description: Loaded values that could not be stored }
+        expired: { type: integer, format: int64 }
+        evicted: { type: integer, format: int64, description: Entries that were removed to make room }
+        removed: { type: integer, format: int64, description: Keys that the instances evicted }
+        clears: { type: integer, format: int64, description: How often the instances cleared the cache }
+    CacheSetting:
+      type: object
+      required: [name, value, origin]
+      properties:
+        name: { type: string }
+        value: { type: string }
+        origin: { type: string }
+        applications: { type: array, items: { type: string } }
+        overriddenBy: { type: string, description: The setting because of which this one has no effect }
+    CacheInstance:
+      type: object
+      additionalProperties: false
+      required: [id, name, subject, mode, state, delays]
+      properties:
+        id: { type: string }
+        name: { type: string }
+        subject: { type: string, description: From the instance's token }
+        mode: { type: string }
+        state: { type: string, enum: [active, silent, closed] }
+        delays: { type: integer, format: int64 }
+        application: { type: string }
+        host: { type: string }
+        pid: { type: integer, format: int64 }
+        version: { type: string }
+        lastContact: { type: string, format: date-time }
+        localEntries: { type: integer, format: int64 }
+        recent: { $ref: '#/components/schemas/CacheCounts' }
+        problem: { type: string }
+    InstanceReport:
+      description: Long texts and lists are cut, and unknown members are ignored.
+      type: object
+      required: [id, application, number]
+      properties:
+        id: { type: string }
+        application: { type: string }
+        host: { type: string }
+        pid: { type: integer, format: int64 }
+        version: { type: string }
+        number: { type: integer, format: int64, description: Rises with each report. A resent report keeps it. }
+        caches:
+          type: array
+          items:
+            type: object
+            required: [namespace, mode, counts]
+            properties:
+              namespace: { type: string }
+              mode: { type: string }
+              counts: { $ref: '#/components/schemas/CacheCounts' }
+              settings: { type: array, items: { $ref: '#/components/schemas/CacheSetting' } }
+              localEntries: { type: integer, format: int64 }
+              problem: { type: string }
+              closed: { type: boolean }
+        answers:
+          type: array
+          items:
+            type: object
+            required: [namespace]
+            properties:
+              question: { type: integer, format: int64 }
+              namespace: { type: string }
+              text: { type: string }
+    InstanceReportTaken:
+      type: object
+      additionalProperties: false
+      required: [known, questions]
+      properties:
+        known: { type: boolean, description: "If false, the next report should have all caches" }
+        questions:
+          description: Questions about local values, which the next report answers
+          type: array
+          items:
+            type: object
+            properties:
+              id: { type: integer, format: int64 }
+              namespaces: { type: array, items: { type: string } }
+              text: { type: string }
     Question:
       description: |-
         Asks whether the caller, or `identity`, has a permission on:

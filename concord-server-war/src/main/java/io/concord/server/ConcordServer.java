@@ -138,6 +138,7 @@ public class ConcordServer {
         gauges.watch(service(Connections.class));
         gauges.watch(running.member().cluster());
         gauges.watch(running.member().log());
+        running.member().subscribers().logDelays();
         gauges.watchDelays(() -> running.member()
                 .subscribers()
                 .delaysWithin(Duration.ofMinutes(1))

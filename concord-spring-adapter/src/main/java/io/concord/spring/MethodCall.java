@@ -40,6 +40,9 @@ final class MethodCall implements MethodInvocation {
     private @Nullable Supplier<@Nullable ConcordSpringCache> resolved;
     private int puts;
 
+    /** When the last read missed; 0 once the load is counted. */
+    private long missedNanos;
+
     private record Returned(@Nullable Object value) {}
 
     /** A read of this call that returned no value. The snapshot is that of the key. */
@@ -135,6 +138,7 @@ final class MethodCall implements MethodInvocation {
             bodyResult = new Returned(returned);
             return returned;
         } finally {
+            countLoad();
             beforePuts(ObjectUtils.unwrapOptional(returned));
         }
     }
@@ -251,11 +255,21 @@ final class MethodCall implements MethodInvocation {
             misses = new ArrayList<>(1);
         }
         misses.add(miss);
+        missedNanos = System.nanoTime();
+    }
+
+    /** A load ends with the body, or for an asynchronous method with its first put. */
+    private void countLoad() {
+        if (misses != null && missedNanos != 0) {
+            misses.forEach(miss -> miss.cache().results().countLoad(missedNanos));
+            missedNanos = 0;
+        }
     }
 
     /** Returns the miss that a put may belong to, or null if the put is a change. */
     @Nullable Miss missOf(ConcordSpringCache cache, Object key) {
         puts++;
+        countLoad();
         if (misses == null) {
             return null;
         }

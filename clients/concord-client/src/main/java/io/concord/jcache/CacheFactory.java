@@ -40,7 +40,10 @@ record CacheFactory(
         var configuration = new LiveConfiguration<>(given);
         var complete = configuration.copy();
         var beans = CacheBeans.of(manager.getURI(), name, configuration);
-        var loader = new ReadThrough<K, V>(made(complete.getCacheLoaderFactory()), complete.isReadThrough());
+        var loader = new ReadThrough<K, V>(
+                made(complete.getCacheLoaderFactory()),
+                complete.isReadThrough(),
+                beans.statistics().activity());
         var lanes = new KeyLanes(threads.timer());
         var writer = new WriteThrough<K, V>(
                 complete.isWriteThrough() ? made(complete.getCacheWriterFactory()) : null, lanes);

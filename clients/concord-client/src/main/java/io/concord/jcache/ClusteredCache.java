@@ -11,6 +11,7 @@ import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
 import io.concord.jcache.api.VersionedValue;
+import io.concord.jcache.management.Reporter;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Conditions;
 import io.concord.jcache.operation.EntryState;
@@ -39,6 +40,10 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
         super(open);
         this.manager = manager;
         this.results = new ResultsFactory(manager);
+    }
+
+    void reportTo(Reporter reporter) {
+        results.reportTo(reporter, open);
     }
 
     OpenCache<K, V> open() {

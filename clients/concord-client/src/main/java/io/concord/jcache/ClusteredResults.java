@@ -146,7 +146,8 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
                 : state.get(slot).thenApply(Look::value);
     }
 
-    private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> loader) {
+    private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> untimed) {
+        Supplier<CompletionStage<Object>> loader = () -> entries.activity().timed(untimed);
         var slot = readable(key, caller);
         var kept = slot == null ? key : keyForLoad(slot);
         if (kept != key) {
@@ -167,6 +168,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
             return slot;
         } catch (UnsupportedKeyException e) {
             entries.count(false, System.nanoTime());
+            entries.notRead(e);
             if (policy.isMiss(e)) {
                 return null;
             }
@@ -212,6 +214,11 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     }
 
     @Override
+    public void countLoad(long sinceNanos) {
+        entries.activity().loaded(sinceNanos);
+    }
+
+    @Override
     public long stamp() {
         return entries.stamp();
     }
@@ -219,6 +226,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     @Override
     public CompletionStage<?> fill(Object key, Object value, long stamp) {
         return write(key, slot -> state.fill(slot, value, stamp)).exceptionally(failure -> {
+            entries.notStored(failure);
             policy.notStored(failure);
             return null;
         });

@@ -12,6 +12,7 @@ import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.Values;
 import io.concord.jcache.local.Subscriber;
+import io.concord.jcache.management.Reporter;
 import io.concord.jcache.near.Borrower;
 import io.concord.jcache.near.NearCache;
 import io.concord.jcache.operation.BulkRemovals;
@@ -25,6 +26,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -60,6 +62,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     private final List<Consumer<ConcordCache<?, ?>>> configurers = new ArrayList<>();
     private final HibernateCheck hibernate = new HibernateCheck();
     private volatile boolean closed;
+    private volatile Optional<Reporter> reporter = Optional.empty();
 
     ConcordCacheManager(
             ConcordCachingProvider provider,
@@ -114,6 +117,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         configurers.forEach(action -> action.accept(cache));
         hibernate.warnIfUnprotected();
         caches.put(name, cache);
+        reporter.ifPresent(cache::reportTo);
         return cache;
     }
 
@@ -285,6 +289,10 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         }
     }
 
+    void reportTo(Reporter given) {
+        reporter = Optional.of(given);
+    }
+
     /** Removes a closed cache from this manager. */
     void forget(ClusteredCache<?, ?> cache) {
         caches.remove(cache.getName(), cache);
@@ -303,6 +311,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         new ArrayList<>(caches.values()).forEach(Cache::close);
         subscriber.close();
         factory.borrower().close();
+        reporter.ifPresent(Reporter::close);
         threads.close();
         environment.connection().close();
     }

@@ -86,8 +86,10 @@ public class ConcordCachingProvider implements CachingProvider {
         try {
             var environment = environments.apply(key, properties);
             var threads = ManagerThreads.of(key.classLoader());
+            var reporter = environment.reporter(properties.getProperty(ConcordCaches.APPLICATION, ""));
             var subscriber = new Subscriber(environment.connection(), threads.timer());
             var manager = new ConcordCacheManager(this, key, properties, environment, threads, subscriber);
+            reporter.ifPresent(manager::reportTo);
             environment.connection().attach(manager);
             return manager;
         } catch (IllegalArgumentException e) {

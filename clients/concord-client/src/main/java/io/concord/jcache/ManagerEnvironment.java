@@ -3,6 +3,7 @@ package io.concord.jcache;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
+import io.concord.jcache.management.Reporter;
 import io.concord.jcache.operation.Exceptions;
 import io.concord.jcache.setup.SetupResolver;
 import io.concord.settings.CacheOptions;
@@ -14,6 +15,7 @@ import io.concord.transport.StoreConnection;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import javax.cache.expiry.ExpiryPolicy;
 
@@ -68,5 +70,12 @@ record ManagerEnvironment(
         var settings = new SetupResolver(cache, caches, near);
         settings.createdWith(Objects.requireNonNull(ofCreator, "expiry policy"), ttls.get(cache));
         return settings;
+    }
+
+    /** Names the instance, and returns the sender of its reports; empty if the connection has no HTTP. */
+    Optional<Reporter> reporter(String application) {
+        return connection instanceof HttpStoreConnection http
+                ? Optional.of(new Reporter(http.identify(application), http.reports()))
+                : Optional.empty();
     }
 }

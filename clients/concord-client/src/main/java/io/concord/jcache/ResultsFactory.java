@@ -1,14 +1,18 @@
 package io.concord.jcache;
 
+import io.concord.core.protocol.client.InstanceReport;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.local.LocalEntries;
 import io.concord.jcache.local.Subscription;
+import io.concord.jcache.management.Reporter;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.ResultEntries;
 import io.concord.jcache.result.ResultState;
+import io.concord.settings.NearSettings;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the {@link CachedResults} of one cache. Those with local values share them. Thread-safe. */
@@ -52,6 +56,7 @@ final class ResultsFactory {
                     store.opening(),
                     open.settings().current().localEntriesMax());
             open.wiring().statistics().countEvictionsBy(made.cache()::evictions);
+            made.cache().countIn(open.wiring().statistics().activity());
             subscription = made;
         }
         return made;
@@ -61,6 +66,24 @@ final class ResultsFactory {
     NearCacheStatistics statistics(NearCacheStatistics ofNearCache) {
         var made = subscription;
         return made == null ? ofNearCache : made.cache();
+    }
+
+    void reportTo(Reporter reporter, OpenCache<?, ?> open) {
+        reporter.add(
+                open.wiring().store().namespace(), open.wiring().statistics().activity(), () -> status(open));
+    }
+
+    private Reporter.Status status(OpenCache<?, ?> open) {
+        var made = subscription;
+        boolean isLocal = made != null && !made.isTooOld();
+        var near = open.settings().current().nearCache();
+        var shared =
+                near == NearSettings.Mode.OFF ? "shared" : "near-" + near.name().toLowerCase(Locale.ROOT);
+        return new Reporter.Status(
+                isLocal ? InstanceReport.Cache.LOCAL : shared,
+                open.settings().describe(isLocal, open.wiring().expiry().isFixed()),
+                made == null ? 0 : made.cache().localEntries(),
+                open.lifeCycle().isClosed());
     }
 
     synchronized void close() {

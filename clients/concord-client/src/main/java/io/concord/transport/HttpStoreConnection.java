@@ -7,6 +7,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.core.protocol.client.ClientInstance;
 import io.concord.jcache.local.Subscription;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.EmbeddedAddress;
@@ -53,6 +54,7 @@ public final class HttpStoreConnection implements StoreConnection {
     private final ThreadLocal<@Nullable List<Pending>> heldBack = new ThreadLocal<>();
 
     private volatile boolean closed;
+    private volatile @Nullable ClientInstance instance;
 
     private HttpStoreConnection(
             ClientSettings settings,
@@ -104,6 +106,29 @@ public final class HttpStoreConnection implements StoreConnection {
             ClientSettings settings, Function<Failure, ? extends RuntimeException> exceptions) {
         var link = settings.embedded().map(EmbeddedAddress::link).orElse(null);
         return new HttpStoreConnection(link == null ? settings : settings.at(link), link, exceptions);
+    }
+
+    /**
+     * Describes this process for operators. Later holders and subscribers carry its name.
+     *
+     * @param application empty to take the name from the JVM
+     */
+    public ClientInstance identify(String application) {
+        var described = ThisProcess.newInstance(application);
+        instance = described;
+        return described;
+    }
+
+    @Override
+    public String newClientName() {
+        var described = instance;
+        return described == null
+                ? StoreConnection.super.newClientName()
+                : described.clientName(ThreadLocalRandom.current().nextLong());
+    }
+
+    public ReportChannel reports() {
+        return new ReportChannel(dispatcher, tokens, http, environment);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.concord.spi.EmbeddedLink;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
 /**
@@ -107,6 +108,12 @@ public interface StoreConnection extends AutoCloseable {
     /** Returns the clock for times to live: {@link System#nanoTime}, plus the time by which an embedded store was advanced. */
     default long nanoTime() {
         return System.nanoTime();
+    }
+
+    /** Returns a new name for a holder or subscriber. It tells operators the instance, and is unique. */
+    default String newClientName() {
+        return ProcessHandle.current().pid() + "/"
+                + Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
 
     /** Names the client that uses this connection. Only an embedded store calls the client. */

@@ -27,7 +27,7 @@ public interface AuditRecord {
      */
     default void takesLock(Author holder, long token) {}
 
-    /** Records that the request only keeps loans or a subscription alive. Idle clients send those, so only refusals are reported. */
+    /** Records that the request only keeps loans or a subscription alive, or is a report. Idle clients send those, so only refusals are reported. */
     default void keepsLoans() {}
 
     /** Records that a write is on its way to the log. */

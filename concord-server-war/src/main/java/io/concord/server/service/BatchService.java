@@ -156,7 +156,7 @@ public final class BatchService {
                     if (!loads) {
                         list.set(position, Reply.first(new BatchOutcome.Loading(found.revision())));
                     } else if (claim.millis() > 0) {
-                        store.cacheUse().read(claim.at(), false);
+                        store.cacheUse().claimed(claim.at());
                     }
                     return list;
                 });

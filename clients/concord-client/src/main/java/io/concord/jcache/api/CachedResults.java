@@ -37,6 +37,9 @@ public interface CachedResults {
     /** Like {@link #get(Object, Supplier)}, but blocks no thread. The loader runs on the executor. */
     CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> loader, Executor executor);
 
+    /** Counts a load that the adapter has run after a miss. It began at this {@link System#nanoTime}. */
+    default void countLoad(long sinceNanos) {}
+
     /** Returns the stamp for a load that begins now. Take it after the miss. It is valid for all caches of the manager. */
     long stamp();
 

@@ -14,6 +14,9 @@ public interface ConcordCaches extends CacheManager {
      */
     String OWNER = "io.concord.jcache.owner";
 
+    /** The property with the name under which operators see the application. The default is its jar or main class. */
+    String APPLICATION = "io.concord.jcache.application";
+
     /** Calls the action for each open cache, and for each later cache before {@code createCache} returns it. */
     default void configureCaches(Consumer<ConcordCache<?, ?>> action) {
         throw new UnsupportedOperationException(getClass().getName() + " cannot configure its caches");

@@ -4,7 +4,9 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.management.CacheActivity;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -177,6 +179,12 @@ public final class LocalCache implements NearCacheStatistics {
         boolean wasUsed = used;
         used = false;
         return wasUsed;
+    }
+
+    public void countIn(CacheActivity activity) {
+        activity.include(Count.HITS, hits::sum);
+        activity.include(Count.EVICTED, values::evictions);
+        activity.include(Count.EXPIRED, values::expiries);
     }
 
     /** Returns how many values were removed to make room. */

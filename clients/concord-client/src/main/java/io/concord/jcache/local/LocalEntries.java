@@ -216,6 +216,16 @@ public final class LocalEntries implements ResultStore {
     }
 
     @Override
+    public void notStored(Throwable failure) {
+        shared.notStored(failure);
+    }
+
+    @Override
+    public void notRead(Throwable failure) {
+        shared.notRead(failure);
+    }
+
+    @Override
     public CompletionStage<Boolean> clear() {
         return shared.clear();
     }

@@ -36,6 +36,7 @@ final class LocalMap {
     private long puts;
     private long size;
     private long evictions;
+    private long expiries;
     private long newestStamp = Long.MIN_VALUE;
 
     /** A value. It can be stored once. */
@@ -204,6 +205,7 @@ final class LocalMap {
                 schedule(entry, nowNanos);
             } else {
                 drop(entry);
+                expiries++;
             }
         }
     }
@@ -216,6 +218,10 @@ final class LocalMap {
     /** Returns how many entries were removed to make room. */
     synchronized long evictions() {
         return evictions;
+    }
+
+    synchronized long expiries() {
+        return expiries;
     }
 
     private void dropOlder(Collection<Entry> entries, long stamp) {

@@ -6,7 +6,6 @@ import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
 import io.concord.jcache.local.SubscriberState.Sent;
 import io.concord.jcache.near.Alarm;
-import io.concord.jcache.near.Borrower;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.Timer;
 import java.util.ArrayList;
@@ -55,7 +54,8 @@ public final class Subscriber implements AutoCloseable {
     }
 
     private SubscriberState newState() {
-        return new SubscriberState(Borrower.name(), safeguards, connection::clientStamp, connection.nanoTime());
+        return new SubscriberState(
+                connection.newClientName(), safeguards, connection::clientStamp, connection.nanoTime());
     }
 
     StoreConnection connection() {

@@ -46,6 +46,11 @@ public final class Subscription implements AutoCloseable {
         return cache;
     }
 
+    /** Returns whether the values are shared for now, because of the cluster's format level. */
+    public boolean isTooOld() {
+        return tooOld;
+    }
+
     StoreConnection connection() {
         return connection;
     }

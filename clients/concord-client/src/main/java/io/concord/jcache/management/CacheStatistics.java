@@ -1,5 +1,6 @@
 package io.concord.jcache.management;
 
+import io.concord.core.protocol.client.CacheCounts.Count;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -21,9 +22,14 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
     private final LongAdder getNanos = new LongAdder();
     private final LongAdder putNanos = new LongAdder();
     private final LongAdder removeNanos = new LongAdder();
+    private final CacheActivity activity = new CacheActivity();
     private volatile LongSupplier evictions = () -> 0;
     private volatile long evictionsCleared;
     private volatile boolean enabled;
+
+    public CacheActivity activity() {
+        return activity;
+    }
 
     public void enable(boolean on) {
         enabled = on;
@@ -34,6 +40,8 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
      * began.
      */
     public void gets(long found, long missing, long sinceNanos) {
+        activity.add(Count.HITS, found);
+        activity.add(Count.MISSES, missing);
         if (enabled) {
             hits.add(found);
             misses.add(missing);
@@ -54,6 +62,7 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
     }
 
     public void localMiss() {
+        activity.add(Count.MISSES, 1);
         if (enabled) {
             misses.increment();
         }

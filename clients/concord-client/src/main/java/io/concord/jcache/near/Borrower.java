@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
@@ -17,8 +16,6 @@ import java.util.function.LongConsumer;
  * sends its requests. It sends nothing until a cache wants an entry. Thread-safe.
  */
 public final class Borrower implements AutoCloseable {
-    private static final int HOST_CHARACTERS_MAX = 100;
-
     private final StoreConnection connection;
     private final Alarm alarm;
     private final CoherentNearCache.Owner owner = new CoherentNearCache.Owner() {
@@ -44,16 +41,8 @@ public final class Borrower implements AutoCloseable {
     Borrower(StoreConnection connection, Timer timer, Set<BorrowSafeguard> safeguards) {
         this.connection = connection;
         this.alarm = new Alarm(timer, () -> step(now -> {}));
-        this.state = new LoanState(name(), safeguards, connection.nanoTime());
-        connection.onNewCluster(() -> step(now -> state.forgetCluster(name(), now)));
-    }
-
-    /** Names the process for operators. Takes the host from the environment, because DNS may block. */
-    public static String name() {
-        var host = System.getenv().getOrDefault("HOSTNAME", System.getenv().getOrDefault("COMPUTERNAME", ""));
-        return ProcessHandle.current().pid() + (host.isEmpty() ? "" : "@")
-                + host.substring(0, Math.min(host.length(), HOST_CHARACTERS_MAX)) + "/"
-                + Long.toHexString(ThreadLocalRandom.current().nextLong());
+        this.state = new LoanState(connection.newClientName(), safeguards, connection.nanoTime());
+        connection.onNewCluster(() -> step(now -> state.forgetCluster(connection.newClientName(), now)));
     }
 
     /** Returns a near cache whose reads are linearizable, and need no request while the entry is lent. */

@@ -22,6 +22,7 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
     private final NearEntries entries;
     private final Freshness freshness;
     private final LongAdder hits = new LongAdder();
+    private final LongAdder hitsOfGet = new LongAdder();
     private volatile boolean closed;
 
     BoundedNearCache(Reader reader, NearEntries entries, Freshness freshness) {
@@ -35,7 +36,10 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
         if (freshness.holds()) {
             var kept = entries.get(key);
             if (kept.isPresent()) {
-                kept.get().entry().ifPresent(entry -> hits.increment());
+                kept.get().entry().ifPresent(entry -> {
+                    hitsOfGet.increment();
+                    hits.increment();
+                });
                 return CompletableFuture.completedStage(kept.get());
             }
         }
@@ -56,6 +60,11 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
     @Override
     public void alias(Key key, Object alias) {
         entries.alias(key, alias);
+    }
+
+    @Override
+    public long directHits() {
+        return hits.sum() - hitsOfGet.sum();
     }
 
     @Override

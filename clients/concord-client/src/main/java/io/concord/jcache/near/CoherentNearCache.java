@@ -30,6 +30,7 @@ final class CoherentNearCache implements LocalCopies {
     private final ValidatedNearCache validated;
     private final Caution caution;
     private final LongAdder hits = new LongAdder();
+    private final LongAdder hitsOfGet = new LongAdder();
     private final LongAdder recalls = new LongAdder();
     /** Fingerprints of some keys with a hit since the last report; 0 is a free place. */
     private final int[] sample = new int[SAMPLE_KEYS];
@@ -79,6 +80,7 @@ final class CoherentNearCache implements LocalCopies {
     public CompletionStage<Found> get(Key key) {
         var copy = entries.copy(key);
         if (copy != null && isLent(copy)) {
+            hitsOfGet.increment();
             hit(copy);
             return CompletableFuture.completedStage(copy.found);
         }
@@ -130,6 +132,11 @@ final class CoherentNearCache implements LocalCopies {
     @Override
     public void alias(Key key, Object alias) {
         entries.alias(key, alias);
+    }
+
+    @Override
+    public long directHits() {
+        return hits.sum() - hitsOfGet.sum();
     }
 
     @Override

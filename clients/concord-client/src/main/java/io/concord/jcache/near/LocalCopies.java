@@ -11,6 +11,9 @@ public interface LocalCopies extends NearCache {
     /** Counts a read that has returned a copy. */
     void hit(Copy copy);
 
+    /** Returns the hits that came through {@link #find}. The callers of {@link #get} count theirs themselves. */
+    long directHits();
+
     /** Lets {@link #find} find the present copy of an entry by the application's key, if that is immutable. */
     void alias(Key key, Object alias);
 }

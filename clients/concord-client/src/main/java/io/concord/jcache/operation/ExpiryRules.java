@@ -59,7 +59,7 @@ public final class ExpiryRules {
      * Returns whether the policy is a standard one, so that its answers do not depend on the entry, and lets no entry expire at
      * once.
      */
-    boolean isFixed() {
+    public boolean isFixed() {
         return fixed;
     }
 

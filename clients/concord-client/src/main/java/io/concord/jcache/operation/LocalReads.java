@@ -2,6 +2,7 @@ package io.concord.jcache.operation;
 
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.codec.Immutables;
 import io.concord.jcache.management.CacheStatistics;
 import io.concord.jcache.near.LocalCopies;
@@ -25,6 +26,9 @@ public final class LocalReads<V> {
         this.decoder = (entry, type) -> store.expecting(type).decoded(entry.key(), entry.value());
         this.shareable = sharesAll ? value -> true : Immutables::isValue;
         this.statistics = wiring.statistics();
+        if (copies != null) {
+            statistics.activity().include(Count.HITS, copies::directHits);
+        }
     }
 
     /** Returns the value and counts a hit. Returns null if the caller must use {@link Reads}, which also reports all errors. */

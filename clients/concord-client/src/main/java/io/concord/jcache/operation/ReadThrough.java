@@ -1,6 +1,7 @@
 package io.concord.jcache.operation;
 
 import io.concord.core.model.Namespace;
+import io.concord.jcache.management.CacheActivity;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -16,15 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param onMiss whether a read that finds no entry calls the loader; otherwise only {@code loadAll} does
  * @param warnedMinute when the log last named a value that was not stored
  */
-public record ReadThrough<K, V>(@Nullable CacheLoader<K, V> loader, boolean onMiss, AtomicLong warnedMinute) {
+public record ReadThrough<K, V>(
+        @Nullable CacheLoader<K, V> loader, boolean onMiss, CacheActivity activity, AtomicLong warnedMinute) {
     private static final System.Logger LOG = System.getLogger(ReadThrough.class.getName());
 
-    public ReadThrough(@Nullable CacheLoader<K, V> loader, boolean onMiss) {
-        this(loader, onMiss, new AtomicLong(Long.MIN_VALUE));
+    public ReadThrough(@Nullable CacheLoader<K, V> loader, boolean onMiss, CacheActivity activity) {
+        this(loader, onMiss, activity, new AtomicLong(Long.MIN_VALUE));
     }
 
     /** Logs why a loaded value was not stored, once a minute. */
     void notStored(Namespace cache, Throwable cause) {
+        activity.notStored(cause);
         long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
         if (warnedMinute.getAndSet(minute) != minute) {
             LOG.log(
@@ -42,12 +45,15 @@ public record ReadThrough<K, V>(@Nullable CacheLoader<K, V> loader, boolean onMi
         if (loader == null) {
             return null;
         }
+        long since = System.nanoTime();
         try {
             return loader.load(key);
         } catch (CacheLoaderException e) {
             throw e;
         } catch (RuntimeException e) {
             throw new CacheLoaderException("the loader failed for one key", e);
+        } finally {
+            activity.loaded(since);
         }
     }
 
@@ -56,6 +62,7 @@ public record ReadThrough<K, V>(@Nullable CacheLoader<K, V> loader, boolean onMi
         if (loader == null || keys.isEmpty()) {
             return Map.of();
         }
+        long since = System.nanoTime();
         try {
             var loaded = new HashMap<>(loader.loadAll(keys));
             loaded.values().removeIf(value -> value == null);
@@ -64,6 +71,8 @@ public record ReadThrough<K, V>(@Nullable CacheLoader<K, V> loader, boolean onMi
             throw e;
         } catch (RuntimeException e) {
             throw new CacheLoaderException("the loader failed for " + keys.size() + " keys", e);
+        } finally {
+            activity.loaded(since);
         }
     }
 }

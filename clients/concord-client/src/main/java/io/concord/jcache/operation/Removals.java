@@ -3,6 +3,7 @@ package io.concord.jcache.operation;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Precondition;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ public record Removals<K, V>(Call<K, V> call) {
     }
 
     CompletionStage<Boolean> removeNamed(K key, Key name) {
+        count(Count.REMOVED, 1);
         long since = System.nanoTime();
         var deleted = call.inTurn(List.of(name), turn -> {
             call.wiring().writer().delete(key);
@@ -41,6 +43,7 @@ public record Removals<K, V>(Call<K, V> call) {
      * Completes with the removed entry. If decoding the entry fails, the entry is not removed, because its value would be lost.
      */
     public CompletionStage<EntryState<V>> getAndRemove(K key) {
+        count(Count.REMOVED, 1);
         long since = System.nanoTime();
         var removed = call.updateInTurn(call.name(key), state -> {
             call.wiring().writer().delete(key);
@@ -86,6 +89,7 @@ public record Removals<K, V>(Call<K, V> call) {
         });
         return call.onceNotified(done.thenApply(change -> {
             statistics.get(change.result() != Match.NONE, since);
+            count(Count.REMOVED, change.result() == Match.EQUAL ? 1 : 0);
             statistics.removals(change.result() == Match.EQUAL ? 1 : 0, since);
             return new Done<>(change.result() == Match.EQUAL, change.revision());
         }));
@@ -102,6 +106,7 @@ public record Removals<K, V>(Call<K, V> call) {
      * exception.
      */
     public CompletionStage<Long> removeAll(Set<? extends K> keys) {
+        count(Count.REMOVED, keys.size());
         long since = System.nanoTime();
         var names = new HashMap<K, Key>();
         keys.forEach(key -> names.put(key, call.name(key)));
@@ -113,6 +118,7 @@ public record Removals<K, V>(Call<K, V> call) {
      * writer must receive each key.
      */
     public CompletionStage<Long> removeAll(KeyRange range) {
+        count(Count.CLEARS, 1);
         long since = System.nanoTime();
         if (call.wiring().writer().isConfigured()) {
             return allNames(new HashMap<>(), range, null).thenCompose(names -> removedThrough(names, since));
@@ -125,6 +131,7 @@ public record Removals<K, V>(Call<K, V> call) {
 
     /** Removes all entries in one operation, without notifying listeners or the writer. */
     public CompletionStage<Long> clear() {
+        count(Count.CLEARS, 1);
         return call.access().deleteAll(KeyRange.ALL, true).thenApply(deleted -> deleted.count());
     }
 
@@ -165,5 +172,9 @@ public record Removals<K, V>(Call<K, V> call) {
                             .max()
                             .orElse(0));
         });
+    }
+
+    private void count(Count count, long number) {
+        call.wiring().statistics().activity().add(count, number);
     }
 }

@@ -6,6 +6,7 @@ import io.concord.core.model.Precondition;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.codec.MethodKeys;
+import io.concord.jcache.management.CacheActivity;
 import io.concord.jcache.near.LocalCopies;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore;
@@ -137,6 +138,20 @@ public final class ResultEntries implements ResultStore {
         if (!readsThrough()) {
             wiring.statistics().get(hit, sinceNanos);
         }
+    }
+
+    public CacheActivity activity() {
+        return wiring.statistics().activity();
+    }
+
+    @Override
+    public void notStored(Throwable failure) {
+        activity().notStored(failure);
+    }
+
+    @Override
+    public void notRead(Throwable failure) {
+        activity().notRead(failure);
     }
 
     @Override

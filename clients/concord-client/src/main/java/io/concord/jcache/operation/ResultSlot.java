@@ -80,6 +80,12 @@ record ResultSlot(
                 : claimed(loader, millis));
     }
 
+    @Override
+    public CompletionStage<Look> claimAgain(long loader, int millis) {
+        entries.requireOpen();
+        return entries.stamp() == 0 ? read() : claimed(loader, millis);
+    }
+
     private CompletionStage<Look> claimed(long loader, int millis) {
         return reader().access()
                 .claim(name, loader, millis)
@@ -145,6 +151,7 @@ record ResultSlot(
     }
 
     private void distrustTypeUnlessFits(Value loaded) {
+        entries.activity().problem("a stored value does not fit the classes of this instance, and was replaced");
         var store = typed().withUnreadableAsMiss();
         if (store.resultType() != null && store.decoded(name, loaded) == null) {
             entries.distrust(store.resultType());

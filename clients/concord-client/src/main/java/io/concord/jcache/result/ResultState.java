@@ -105,6 +105,7 @@ public final class ResultState {
                 ? read.get()
                 : unsettled.beforeRead(slot.scope()).thenCompose(settled -> read.get());
         return look.exceptionally(failure -> {
+            store.notRead(failure);
             if (!policy.isMiss(Attempt.cause(failure))) {
                 throw new CompletionException(Attempt.cause(failure));
             }
@@ -153,6 +154,7 @@ public final class ResultState {
                 .whenComplete(
                         (filled, failure) -> loads.filled(slot.scope(), failure != null && !Attempt.isOutage(failure)))
                 .exceptionally(failure -> {
+                    store.notStored(failure);
                     policy.notStored(Attempt.cause(failure));
                     return Filled.NOTHING;
                 });

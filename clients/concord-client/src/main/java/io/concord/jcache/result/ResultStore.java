@@ -34,6 +34,11 @@ public interface ResultStore {
     /** Counts a call that began at this {@link System#nanoTime}. */
     void count(boolean hit, long sinceNanos);
 
+    /** Notes for operators why a loaded value was not stored. */
+    default void notStored(Throwable failure) {}
+
+    default void notRead(Throwable failure) {}
+
     /** Clears the cache for the application. Completes with whether there were entries. */
     CompletionStage<Boolean> clear();
 
@@ -82,6 +87,11 @@ public interface ResultStore {
 
         /** Reads the entry, and claims its load if it is missing. */
         CompletionStage<Look> claim(long loader, int millis);
+
+        /** Like {@link #claim}, while another instance loads. The cluster has counted this call's miss already. */
+        default CompletionStage<Look> claimAgain(long loader, int millis) {
+            return claim(loader, millis);
+        }
 
         void release(long loader);
 

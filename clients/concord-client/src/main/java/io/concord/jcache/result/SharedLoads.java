@@ -102,7 +102,10 @@ final class SharedLoads {
 
         /** After a miss, the caller's own step completes the stage. A nested stage would leave that to the thread of the answer. */
         CompletionStage<Object> ask() {
-            var asked = state.look(slot, () -> slot.claim(id, CLAIM_MILLIS)).toCompletableFuture();
+            var asked = state.look(
+                            slot,
+                            () -> waitedNanos > 0 ? slot.claimAgain(id, CLAIM_MILLIS) : slot.claim(id, CLAIM_MILLIS))
+                    .toCompletableFuture();
             Executor next = step -> {
                 var look = asked.join();
                 claimed = look.turn() == Turn.MINE;

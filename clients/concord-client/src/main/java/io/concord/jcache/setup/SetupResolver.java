@@ -1,5 +1,7 @@
 package io.concord.jcache.setup;
 
+import io.concord.core.protocol.Durations;
+import io.concord.core.protocol.client.InstanceReport.Setting;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
@@ -9,6 +11,9 @@ import io.concord.settings.CacheOptions;
 import io.concord.settings.NearSettings;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +44,7 @@ public final class SetupResolver {
     private ExpiryPolicy expiry = new EternalExpiryPolicy();
     private Eviction ofFramework = Eviction.UNSET;
     private boolean evictableIfEmpty;
+    private boolean expiresByClient;
     private volatile Optional<Values> valuesOfFramework = Optional.empty();
     private volatile Optional<OnUnavailable> onUnavailableOfFramework = Optional.empty();
     private volatile boolean usedDirectly;
@@ -53,6 +59,7 @@ public final class SetupResolver {
     public synchronized void createdWith(ExpiryPolicy policy, @Nullable Duration ofClient) {
         expiry = policy;
         if (ofClient != null && CacheSetup.isUnset(policy)) {
+            expiresByClient = true;
             expiry = new ModifiedExpiryPolicy(
                     new javax.cache.expiry.Duration(TimeUnit.MILLISECONDS, ofClient.toMillis()));
         } else if (ofClient != null) {
@@ -185,6 +192,59 @@ public final class SetupResolver {
     /** Returns whether any user of the cache fails during an outage. */
     public boolean needsCluster() {
         return usedDirectly || (modes.isEmpty() ? !isLocal() : modes.stream().anyMatch(ResultMode::needsCluster));
+    }
+
+    /**
+     * Returns the settings that only this instance knows, for operators.
+     *
+     * @param hasFixedExpiry false for a policy of the application, which must not get additional calls
+     */
+    public synchronized List<Setting> describe(boolean isLocal, boolean hasFixedExpiry) {
+        var setup = current();
+        var all = new ArrayList<Setting>();
+        all.add(described("values", isLocal ? Values.LOCAL : Values.SHARED, Values.SHARED, client.values()));
+        var ttl = !hasFixedExpiry
+                ? "by " + expiry.getClass().getSimpleName()
+                : setup.timeToIdle()
+                        .map(idle -> Durations.compact(idle) + " after the last use")
+                        .or(() -> setup.timeToLive().map(Durations::compact))
+                        .orElse("none");
+        all.add(described("time-to-live", ttl, expiresByClient, CacheSetup.isUnset(expiry)));
+        all.add(
+                isLocal
+                        ? described(
+                                "max-entries",
+                                setup.localEntriesMax() + " in each instance",
+                                client.maxEntries().containsKey(name),
+                                setup.localEntriesMax() == NearSettings.STANDARD.entriesMax()
+                                        && ofFramework.maxEntries().isEmpty())
+                        : described(
+                                "near-cache",
+                                word(setup.nearCache()),
+                                false,
+                                setup.nearCache() == NearSettings.Mode.OFF));
+        modes.forEach(mode -> all.add(described(
+                "on-unavailable",
+                mode.onUnavailable(),
+                mode.isLocal() ? OnUnavailable.MISS : OnUnavailable.FAIL,
+                client.onUnavailable())));
+        return all;
+    }
+
+    private Setting described(String setting, Enum<?> value, Enum<?> standard, CacheOptions.Choice choice) {
+        boolean isOfCache = value.name().equals(choice.ofCaches().get(name));
+        return !isOfCache && choice.ofAll().equals(Optional.of(value.name()))
+                ? new Setting(setting, word(value), "concord.client." + setting)
+                : described(setting, word(value), isOfCache, value == standard);
+    }
+
+    private Setting described(String setting, String value, boolean isOfCache, boolean isDefault) {
+        var other = isDefault ? Setting.DEFAULT : Setting.APPLICATION;
+        return new Setting(setting, value, isOfCache ? "concord.client.caches." + name + "." + setting : other);
+    }
+
+    private static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
     }
 
     private boolean isIrreplaceable() {

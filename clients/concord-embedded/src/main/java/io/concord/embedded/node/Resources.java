@@ -6,6 +6,7 @@ import io.concord.server.http.access.RuleResource;
 import io.concord.server.http.access.TokenKeyResource;
 import io.concord.server.http.access.TokenResource;
 import io.concord.server.http.admission.AdmissionFilter;
+import io.concord.server.http.caches.CacheResource;
 import io.concord.server.http.cluster.BackupResource;
 import io.concord.server.http.cluster.ClusterResource;
 import io.concord.server.http.cluster.RestoreResource;
@@ -63,6 +64,7 @@ final class Resources {
             RuleResource.class,
             TokenKeyResource.class,
             TokenResource.class,
+            CacheResource.class,
             BackupResource.class,
             ClusterResource.class,
             RestoreResource.class,

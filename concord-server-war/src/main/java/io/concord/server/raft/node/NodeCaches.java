@@ -10,19 +10,18 @@ import io.concord.server.raft.requests.RaftLog;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.NamedThreads;
+import io.concord.server.service.cache.CacheReports;
 import io.concord.server.service.cache.CacheUse;
 import io.concord.server.service.cache.ClaimTable;
 import io.concord.server.service.cache.Claims;
 import io.concord.server.service.cache.EvictionPolicy;
 import java.lang.System.Logger.Level;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -54,10 +53,10 @@ final class NodeCaches implements AutoCloseable {
     private final ClaimExchange claims;
     private final Supplier<List<Command.Evict>> choice;
 
-    NodeCaches(RaftMember member, RaftLog log, Cluster cluster, Clock clock, Executor answers) {
+    NodeCaches(RaftMember member, RaftLog log, Cluster cluster, ReportsHost host) {
         this.member = member;
         this.log = log;
-        this.use = new CacheUse(log::localView);
+        this.use = new CacheUse(log::localView, new CacheReports(host));
         this.claimed = new ClaimTable(log::localView, System::nanoTime);
         this.claims = new ClaimExchange(
                 claimed,
@@ -65,9 +64,9 @@ final class NodeCaches implements AutoCloseable {
                 () -> Optional.of(member.status())
                         .filter(status -> !status.leads())
                         .map(ReplicaStatus::leader),
-                answers);
+                host.answers());
         var policy = new EvictionPolicy(use, new Random());
-        this.choice = () -> policy.choose(log.localView(), cluster.memoryBytesMax(), clock.millis());
+        this.choice = () -> policy.choose(log.localView(), cluster.memoryBytesMax(), host.millis());
     }
 
     CacheUse use() {
@@ -81,6 +80,10 @@ final class NodeCaches implements AutoCloseable {
     void received(PeerMessage.OfCaches message, Consumer<PeerMessage> reply) {
         if (message instanceof PeerMessage.Reads reads) {
             reads.reports().forEach(use::received);
+        } else if (message instanceof PeerMessage.Reported reported) {
+            use.reports().received(reported.author(), reported.report());
+        } else if (message instanceof PeerMessage.Asked asked) {
+            use.reports().questions().offer(asked.question());
         } else {
             claims.received(message, reply);
         }
@@ -88,6 +91,7 @@ final class NodeCaches implements AutoCloseable {
 
     /** Called on the consensus thread. */
     void committed(Commit commit) {
+        use.reports().committed(commit, log.localView());
         if (!claimed.isEmpty()) {
             commit.forEachWritten(claimed::written);
         }
@@ -110,6 +114,10 @@ final class NodeCaches implements AutoCloseable {
         if (log.localView().evictableBytes() > 0) {
             considerEviction();
         }
+    }
+
+    void pruneReports() {
+        use.reports().prune(log.localView());
     }
 
     private void considerEviction() {

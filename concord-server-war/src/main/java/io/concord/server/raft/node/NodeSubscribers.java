@@ -1,5 +1,8 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.model.Author;
+import io.concord.core.model.Escaped;
+import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.state.Dismissals;
 import io.concord.core.state.Subscriber;
 import io.concord.server.raft.member.RaftMember;
@@ -20,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Does a member's work for local caches: it shares confirmations, notices late subscribers, and as the leader dismisses them. */
 public final class NodeSubscribers {
+    private static final System.Logger LOG = System.getLogger(NodeSubscribers.class.getName());
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final int DELAYS_MAX = 16;
 
@@ -36,6 +40,8 @@ public final class NodeSubscribers {
     private final Map<Long, Delay> delays = new LinkedHashMap<>();
     private Dismissals dismissals = new Dismissals();
     private long ledTerm;
+    private long loggedUntilMillis;
+    private boolean logsDelays;
 
     NodeSubscribers(RaftMember member, RaftLog log, Clock clock, Executor answers) {
         this.member = member;
@@ -58,6 +64,20 @@ public final class NodeSubscribers {
                 .toList();
     }
 
+    /** Lets this node, while it leads, log each client that delays writers. */
+    public synchronized void logDelays() {
+        logsDelays = true;
+    }
+
+    private void logDelay(String client, Author author) {
+        if (logsDelays && member.status().leads()) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "writers waited for the cache of the client '" + Escaped.text(ClientInstance.nameOf(client))
+                            + "' of '" + author + "'; it has died, paused or lost its network");
+        }
+    }
+
     /** Runs the timers of all subscribers. Called periodically. */
     synchronized void pulse() {
         var status = member.status();
@@ -69,6 +89,10 @@ public final class NodeSubscribers {
         var due = dismissals.next(
                 view, confirmations::heardOf, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), clock.millis());
         noteLate(view.subscriptions().all());
+        for (var delay : view.loans().delaysSince(loggedUntilMillis)) {
+            loggedUntilMillis = delay.endMillis();
+            logDelay(delay.client(), delay.author());
+        }
         if (status.leads() && due.isPresent() && isDismissing.compareAndSet(false, true)) {
             log.appendOwn(due.get(), Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> isDismissing.set(false));
         }
@@ -91,8 +115,9 @@ public final class NodeSubscribers {
         for (var subscriber : subscribers) {
             if (dismissals.owingMillis(subscriber.id()) >= Confirmations.BATCH_WAIT_MILLIS) {
                 late.add(subscriber.id());
-                if (subscriber.suspended()) {
-                    delays.put(subscriber.id(), new Delay(subscriber, System.nanoTime()));
+                if (subscriber.suspended()
+                        && delays.put(subscriber.id(), new Delay(subscriber, System.nanoTime())) == null) {
+                    logDelay(subscriber.client(), subscriber.author());
                 }
             }
         }

@@ -158,8 +158,9 @@ public final class RaftNode implements AutoCloseable {
                 opened.log(),
                 store.replies(),
                 new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
-        this.caches = new NodeCaches(member, log, cluster, clock, threads.answers());
         this.subscribers = new NodeSubscribers(member, log, clock, threads.answers());
+        this.caches =
+                new NodeCaches(member, log, cluster, new ReportsHost(member, subscribers, clock, threads.answers()));
         store.onCommit(caches::committed);
         member.onLeadershipChange(this::leadershipChanged);
     }
@@ -245,6 +246,7 @@ public final class RaftNode implements AutoCloseable {
         var ticker = new Ticker(member::status, log::appendOwn, clock, cluster::newHistoryShare);
         threads.periodicJobs().every(Ticker.INTERVAL_MILLIS, "tick", ticker::consider);
         threads.periodicJobs().every(NodeCaches.INTERVAL_MILLIS, "caches", caches::pulse);
+        threads.periodicJobs().every(REPORT_MILLIS, "instances", caches::pruneReports);
         var checkpoints =
                 new Checkpoints(member::status, () -> keyspace.view().revision(), System::nanoTime, this::checkpoint);
         threads.periodicJobs().every(REPORT_MILLIS, "checkpoint", checkpoints::consider);

@@ -1,7 +1,9 @@
 package io.concord.server.raft.peers;
 
 import io.concord.core.format.FormatLevel;
+import io.concord.core.model.Author;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.client.InstanceReport;
 import io.concord.server.service.Confirmations.Confirmation;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.PeerReports;
@@ -68,6 +70,22 @@ public sealed interface PeerMessage {
 
     /** Tells the other members what subscribers have confirmed. */
     record Confirmed(List<Confirmation> confirmations) implements PeerMessage {
+        @Override
+        public int level() {
+            return FormatLevel.FOURTH;
+        }
+    }
+
+    /** Passes on the report of an instance, with the author of its token. */
+    record Reported(Author author, InstanceReport report) implements OfCaches {
+        @Override
+        public int level() {
+            return FormatLevel.FOURTH;
+        }
+    }
+
+    /** Lets the other members hand a question to the instances that report to them. */
+    record Asked(InstanceReport.Question question) implements OfCaches {
         @Override
         public int level() {
             return FormatLevel.FOURTH;

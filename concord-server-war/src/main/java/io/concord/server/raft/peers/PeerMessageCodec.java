@@ -5,13 +5,17 @@ import io.concord.core.format.ByteWriter;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
+import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.client.InstanceReport;
+import io.concord.core.protocol.client.InstanceReportJson;
 import io.concord.core.wire.EntryFormat;
 import io.concord.server.service.Confirmations.Confirmation;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.cache.CacheUse;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The binary format of a {@link PeerMessage}: u8 format version, u8 tag, and the fields of the message:
@@ -30,6 +34,8 @@ import java.nio.ByteBuffer;
  * 9 Claim    i64 id, string namespace, string key, i64 loader, i32 ms
  * 10 Claimed i64 id, bool loads
  * 11 Confirmed u16 count; for each: i64 subscriber, i64 stamp
+ * 12 Reported string issuer, string subject, bytes JSON of the report
+ * 13 Asked   i64 id, u16 count, strings namespaces, string text
  * </pre>
  *
  * <p>Tags from 6 on go only to members that announce their level, so the format keeps its version.
@@ -47,6 +53,8 @@ final class PeerMessageCodec {
     private static final int CLAIM = 9;
     private static final int CLAIMED = 10;
     private static final int CONFIRMED = 11;
+    private static final int REPORTED = 12;
+    private static final int ASKED = 13;
 
     private static final int APPLIED = 0;
     private static final int NOT_LEADER = 1;
@@ -81,6 +89,17 @@ final class PeerMessageCodec {
                     .i32(claim.millis());
         } else if (message instanceof PeerMessage.Claimed answer) {
             out.u8(CLAIMED).i64(answer.id()).bool(answer.loads());
+        } else if (message instanceof PeerMessage.Reported reported) {
+            out.u8(REPORTED)
+                    .string(reported.author().issuer())
+                    .string(reported.author().subject());
+            out.bytes(InstanceReportJson.write(reported.report()).getBytes(StandardCharsets.UTF_8));
+        } else if (message instanceof PeerMessage.Asked asked) {
+            var question = asked.question();
+            out.u8(ASKED)
+                    .i64(question.id())
+                    .list(question.namespaces(), EntryFormat::writeNamespace)
+                    .string(question.text());
         } else if (message instanceof PeerMessage.Confirmed confirmed) {
             out.u8(CONFIRMED)
                     .list(
@@ -105,6 +124,13 @@ final class PeerMessageCodec {
                 new PeerMessage.Claim(in.i64(), new BatchOperation.Claim(EntryFormat.readName(in), in.i64(), in.i32()));
             case CLAIMED -> new PeerMessage.Claimed(in.i64(), in.bool());
             case CONFIRMED -> new PeerMessage.Confirmed(in.list(from -> new Confirmation(from.i64(), from.i64())));
+            case REPORTED ->
+                new PeerMessage.Reported(
+                        new Author(in.string(), in.string()),
+                        InstanceReportJson.read(new String(in.byteArray(), StandardCharsets.UTF_8), ""));
+            case ASKED ->
+                new PeerMessage.Asked(
+                        new InstanceReport.Question(in.i64(), in.list(EntryFormat::readNamespace), in.string()));
             case EXAMINE -> new PeerMessage.Examine(in.i64());
             case EXAMINED -> new PeerMessage.Examined(in.i64(), SelfReportFormat.read(in));
             default -> throw FormatException.unknownTag(FORMAT, tag);

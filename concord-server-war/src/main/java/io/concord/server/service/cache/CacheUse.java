@@ -3,12 +3,15 @@ package io.concord.server.service.cache;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.client.CacheCounts;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +20,7 @@ import java.util.function.Supplier;
  */
 public final class CacheUse {
     private static final int REPORTED_KEYS_MAX = 8_192;
+    private static final int MISSES_REMEMBERED = 4_096;
 
     /** Numbers of reads since this node started. The hits include the local ones in the memory of clients. */
     public record Counts(long hits, long misses, long localHits) {
@@ -42,12 +46,40 @@ public final class CacheUse {
     private final Supplier<KeyspaceView> view;
     private final Map<Namespace, Use> uses = new ConcurrentHashMap<>();
 
+    private final CacheReports ofInstances;
+
+    /** Hashes of the last keys that a read has missed. */
+    private final AtomicIntegerArray missed = new AtomicIntegerArray(MISSES_REMEMBERED);
+
     public CacheUse(Supplier<KeyspaceView> view) {
+        this(view, new CacheReports(new CacheReports.Host() {}));
+    }
+
+    public CacheUse(Supplier<KeyspaceView> view, CacheReports ofInstances) {
         this.view = view;
+        this.ofInstances = ofInstances;
+    }
+
+    public CacheReports reports() {
+        return ofInstances;
+    }
+
+    /** Records the miss of a client that loads the entry. A client with a near cache reads first, and that miss is the same one. */
+    public void claimed(EntryName at) {
+        if (!forgetMiss(at)) {
+            count(at.namespace(), new Counts(0, 1, 0), List.of());
+        }
+    }
+
+    private boolean forgetMiss(EntryName at) {
+        return missed.compareAndSet(Math.floorMod(at.hashCode(), MISSES_REMEMBERED), at.hashCode(), 0);
     }
 
     /** Records a read that this node has answered. */
     public void read(EntryName at, boolean isHit) {
+        if (!isHit) {
+            missed.set(Math.floorMod(at.hashCode(), MISSES_REMEMBERED), at.hashCode());
+        }
         count(
                 at.namespace(),
                 isHit ? new Counts(1, 0, 0) : new Counts(0, 1, 0),
@@ -78,6 +110,7 @@ public final class CacheUse {
 
     /** Records a write, which every member sees in the log. Returns whether the namespace is evictable. */
     public boolean written(EntryName at) {
+        forgetMiss(at);
         var cache = view.get().namespace(at.namespace()).filter(NamespaceSummary::isEvictable);
         cache.ifPresent(space -> popularity(at.namespace()).use(at.key().fingerprint(), space.entries()));
         return cache.isPresent();
@@ -101,11 +134,22 @@ public final class CacheUse {
                 }
             }
         });
+        reports.forEach(this::addToTrend);
         return reports;
+    }
+
+    private void addToTrend(Report report) {
+        ofInstances.observed(
+                view.get(),
+                report.namespace(),
+                CacheCounts.NONE
+                        .with(Count.HITS, report.counts().hits())
+                        .with(Count.MISSES, report.counts().misses()));
     }
 
     /** Adds the report of another member. */
     public void received(Report report) {
+        addToTrend(report);
         view.get().namespace(report.namespace()).ifPresent(space -> {
             var use = of(report.namespace());
             synchronized (use) {

@@ -7,9 +7,16 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.core.doctor.StoreFacts;
 import io.concord.core.format.FormatLevel;
+import io.concord.core.model.Author;
+import io.concord.core.protocol.client.CacheCounts;
+import io.concord.core.protocol.client.ClientInstance;
+import io.concord.core.protocol.client.InstanceReport;
 import io.concord.server.service.CacheRequests;
+import io.concord.server.service.cache.CacheReports;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Subscribers and writers use different members. */
@@ -31,6 +38,8 @@ class NodeSubscribersTest {
             var writer = requests(node);
             var reader = requests(followers.get(1));
             long id = reader.subscribe(PRICES);
+            assertReportsAndQuestionsTravel(
+                    followers.get(1).cacheUse().reports(), node.cacheUse().reports());
             var poll = reader.changes(id, reader.changes(id, 0, true).join().stamp(), false);
 
             var confirmed = writer.write(EVICT);
@@ -51,6 +60,25 @@ class NodeSubscribersTest {
                             .toString())
                     .contains("waited for the local caches of the client 'shop'");
         }
+    }
+
+    private static void assertReportsAndQuestionsTravel(CacheReports ofInstance, CacheReports ofOperator) {
+        var instance = new ClientInstance("1f", "\"shop\"\n", "web-1", 7, "1");
+        var cache = new InstanceReport.Cache(PRICES, "local", List.of(), CacheCounts.NONE, 0, "", false);
+        var number = new AtomicLong();
+        await().atMost(NodeCluster.TIMEOUT).untilAsserted(() -> {
+            ofInstance.accept(
+                    new Author("idp", "shop"),
+                    new InstanceReport(instance, number.incrementAndGet(), List.of(cache), List.of()));
+            ofOperator.questions().ask(Set.of(PRICES), "4711");
+
+            assertThat(ofOperator.users(PRICES))
+                    .map(CacheReports.User::instance)
+                    .containsExactly(instance);
+            assertThat(ofInstance.questions().about(PRICES::equals))
+                    .map(InstanceReport.Question::text)
+                    .contains("4711");
+        });
     }
 
     private static CacheRequests requests(RaftNode node) {

@@ -1,6 +1,7 @@
 package io.concord.core.doctor;
 
 import io.concord.core.model.Escaped;
+import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Subscriber;
 import java.util.List;
@@ -13,16 +14,15 @@ final class SubscriberChecks {
     private SubscriberChecks() {}
 
     static Stream<Finding> of(KeyspaceView view, List<Subscriber> delays) {
-        int count = view.subscriptions().all().size();
+        var names = view.subscriptions().all().stream().map(Subscriber::client).toList();
         var use = Finding.ok(
                 Check.NAMESPACE,
                 Subject.CLUSTER,
-                Measure.words(
-                        "sends invalidations to the local caches of " + count + (count == 1 ? " client" : " clients")));
+                Measure.words("sends invalidations to the local caches of " + LoanChecks.clients(names)));
         var byClient =
                 delays.stream().collect(Collectors.groupingBy(Subscriber::client, TreeMap::new, Collectors.toList()));
         return Stream.concat(
-                count > 0 ? Stream.of(use) : Stream.empty(),
+                names.isEmpty() ? Stream.empty() : Stream.of(use),
                 byClient.values().stream().map(SubscriberChecks::late));
     }
 
@@ -31,7 +31,8 @@ final class SubscriberChecks {
         return Finding.warning(
                 Check.NAMESPACE,
                 Subject.CLUSTER,
-                Measure.words("waited for the local caches of the client '" + Escaped.text(subscriber.client())
+                Measure.words("waited for the local caches of the client '"
+                        + Escaped.text(ClientInstance.nameOf(subscriber.client()))
                         + "' of '" + subscriber.author() + "'; delays in the last " + StoreFacts.RECENT_MINUTES
                         + " minutes: " + delays.size()),
                 "a killed client causes one delay. If there are more, check its pauses and its network");

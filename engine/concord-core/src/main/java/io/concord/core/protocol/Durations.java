@@ -2,6 +2,7 @@ package io.concord.core.protocol;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -18,6 +19,18 @@ public final class Durations {
     public static String text(Duration duration) {
         long millis = duration.toMillis();
         return millis % 1_000 == 0 ? millis / 1_000 + " s" : millis + " ms";
+    }
+
+    /** Returns a duration as {@link #parse} takes it, in the largest unit that needs no rounding: {@code 1h} or {@code 90s}. */
+    public static String compact(Duration duration) {
+        long millis = duration.toMillis();
+        for (var unit : List.of("d", "h", "m", "s")) {
+            long size = parse("1" + unit).orElseThrow().toMillis();
+            if (millis >= size && millis % size == 0) {
+                return millis / size + unit;
+            }
+        }
+        return millis + "ms";
     }
 
     /** Parses a duration; empty if the text is not one. */

@@ -20,6 +20,12 @@ public final class Routes {
      */
     public static final String NAMESPACES = "/v1/namespaces";
 
+    /** The caches with their instances, hit rates and settings. */
+    public static final String CACHES = "/v1/caches";
+
+    /** Takes the counts and settings that an instance of an application reports for its caches. */
+    public static final String CACHE_REPORTS = "/v1/caches/reports";
+
     /** Atomic transactions: comparisons, and the steps for each result. */
     public static final String TRANSACTIONS = "/v1/txn";
 

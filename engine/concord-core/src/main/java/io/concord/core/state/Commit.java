@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /** All changes of one revision of the store, in the order in which they were made; never empty. Immutable. */
 public final class Commit implements Iterable<ChangeEvent> {
@@ -82,6 +83,13 @@ public final class Commit implements Iterable<ChangeEvent> {
                 action.accept(new EntryName(written.namespace(), written.key()));
             }
         }
+    }
+
+    /** Passes the first event and the size of each part. The events of a part have the same kind and namespace. */
+    public void forEachPart(ObjLongConsumer<ChangeEvent> action) {
+        changes.stream()
+                .filter(change -> change.count() > 0)
+                .forEach(change -> action.accept(change.events().next(), change.count()));
     }
 
     List<Change> changes() {

@@ -4,6 +4,7 @@ import io.concord.core.model.Author;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Recalls;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -94,6 +95,12 @@ public final class Loans {
     public int lentCount(Namespace namespace) {
         var keys = lent.get(namespace);
         return keys == null ? 0 : keys.size();
+    }
+
+    public List<Holder> holders() {
+        var all = new ArrayList<Holder>();
+        holders.forEach(holder -> all.add(holder.getValue()));
+        return all;
     }
 
     public int holderCount() {

@@ -57,15 +57,20 @@ final class MethodCache implements ResultPolicy {
         private final Supplier<@Nullable Object> keyAtCall;
         private final Type type;
         private final long stamp;
+        private final long missedNanos;
 
         private Lookup(Object key, Type type, boolean skipGet) {
             this.type = type;
             this.value = with(RESULT_TYPE, type, () -> results.get(key));
             this.stamp = results.stamp();
+            this.missedNanos = value == null ? System.nanoTime() : 0;
             this.keyAtCall = value == null || skipGet ? results.snapshotKey(key) : () -> key;
         }
 
         void fill(@Nullable Object loaded) {
+            if (value == null) {
+                results.countLoad(missedNanos);
+            }
             var key = keyAtCall.get();
             if (key != null && loaded != null) {
                 write(

@@ -23,7 +23,8 @@ record ClientConnection(
         ConcordClientProperties properties,
         ConcordConnectionDetails details,
         List<String> packages,
-        UnknownSettings unknown) {
+        UnknownSettings unknown,
+        String application) {
     private static final String FILTER = "serial-filter";
 
     Properties settings() {
@@ -40,9 +41,16 @@ record ClientConnection(
         return settings;
     }
 
+    /** Returns the settings of a cache manager, which reports under the name of the application. */
+    Properties ofCaches() {
+        var settings = settings();
+        settings.put(ConcordCaches.APPLICATION, application);
+        return settings;
+    }
+
     /** Returns the settings of Boot's JCache manager. Its caches reopen themselves, so that cached methods survive a deletion. */
     Properties ofJCache() {
-        var settings = settings();
+        var settings = ofCaches();
         settings.putIfAbsent(ConcordClientProperties.PREFIX + ".reopen-caches", "true");
         settings.put(ConcordCaches.OWNER, UUID.randomUUID().toString());
         return settings;

@@ -31,6 +31,7 @@ final class ClientRuntimeHints implements RuntimeHintsRegistrar {
         hints.resources()
                 .registerPattern("META-INF/services/javax.cache.spi.CachingProvider")
                 .registerPattern("META-INF/services/io.concord.jcache.api.ValueFormatProvider")
+                .registerPattern("io/concord/transport/version.txt")
                 .registerPattern("concord.properties");
     }
 

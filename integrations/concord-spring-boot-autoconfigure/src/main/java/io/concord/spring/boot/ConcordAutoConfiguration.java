@@ -43,7 +43,7 @@ public final class ConcordAutoConfiguration {
             ConcordCacheProperties properties,
             Environment environment,
             ResourceLoader resources) {
-        var builder = ConcordCacheManager.builder(null, connection.settings());
+        var builder = ConcordCacheManager.builder(null, connection.ofCaches());
         var names = Binder.get(environment).bind("spring.cache.cache-names", Bindable.listOf(String.class));
         properties.applyTo(builder, names.orElseGet(List::of));
         var loader = resources.getClassLoader();

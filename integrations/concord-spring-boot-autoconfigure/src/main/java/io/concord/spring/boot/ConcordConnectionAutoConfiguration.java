@@ -56,7 +56,12 @@ public final class ConcordConnectionAutoConfiguration {
             Environment environment,
             BeanFactory beans) {
         var packages = AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.<String>of();
-        return new ClientConnection(properties, details, packages, UnknownSettings.in(environment));
+        return new ClientConnection(
+                properties,
+                details,
+                packages,
+                UnknownSettings.in(environment),
+                environment.resolvePlaceholders("${spring.application.name:}"));
     }
 
     /** A new builder for each bean that needs one, for libraries that open a connection of their own. */

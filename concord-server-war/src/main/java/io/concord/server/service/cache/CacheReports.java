@@ -1,0 +1,250 @@
+package io.concord.server.service.cache;
+
+import io.concord.core.model.Author;
+import io.concord.core.model.ChangeEvent;
+import io.concord.core.model.Evictable;
+import io.concord.core.model.Namespace;
+import io.concord.core.protocol.client.CacheCounts;
+import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.core.protocol.client.ClientInstance;
+import io.concord.core.protocol.client.InstanceReport;
+import io.concord.core.state.Commit;
+import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.NamespaceSummary;
+import io.concord.core.state.Subscriber;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+
+/**
+ * Knows the instances of each cache, and its counts of the last hour. Reports stay out of the log: the member that gets one passes it
+ * to the others. So each member has all of them since its own start. Thread-safe.
+ */
+public final class CacheReports {
+    private static final long SILENT_MILLIS = 4 * InstanceReport.INTERVAL_MILLIS;
+    private static final long LISTED_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+    /** One use, which is a cache in an instance, takes about 2 KB. */
+    private static final long HEAP_BYTES_PER_USE = 128 << 10;
+
+    private static final int USES_PER_TREND = 4;
+
+    /** The rest of the node. The defaults are those of a member that is alone. */
+    public interface Host {
+        default void share(Author author, InstanceReport report) {}
+
+        default void share(InstanceReport.Question question) {}
+
+        /** Returns the subscribers that have recently delayed a writer, once for each delay. */
+        default List<Subscriber> lateSubscribers() {
+            return List.of();
+        }
+
+        default long millis() {
+            return System.currentTimeMillis();
+        }
+
+        default Executor answers() {
+            return Runnable::run;
+        }
+
+        default long usesMax() {
+            return Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_USE;
+        }
+    }
+
+    /** An instance that uses a cache. The author is from its token. */
+    public record User(
+            Author author,
+            ClientInstance instance,
+            InstanceReport.Cache cache,
+            CacheCounts recent,
+            long contactMillis,
+            boolean isActive) {
+        public String name() {
+            return instance.name();
+        }
+    }
+
+    /** Includes the author, so that no caller can report for the instance of another. */
+    record Id(Author author, String id) {}
+
+    private record Use(InstanceReport.Cache last, CountWindow recent, long atMillis) {}
+
+    private record Instance(ClientInstance described, long number, long contactMillis, Map<Namespace, Use> uses) {}
+
+    private final Host host;
+    private final InstanceQuestions questions;
+    private final long sinceMillis;
+
+    // Guarded by this.
+    private final Map<Id, Instance> instances = new HashMap<>();
+    private final Map<Namespace, CacheTrend.Recorder> trends = new HashMap<>();
+    private long incompleteUntilMillis;
+
+    public CacheReports(Host host) {
+        this.host = host;
+        this.questions = new InstanceQuestions(host, this::users);
+        this.sinceMillis = host.millis();
+    }
+
+    public Host host() {
+        return host;
+    }
+
+    public InstanceQuestions questions() {
+        return questions;
+    }
+
+    /** Returns when this member began to count. */
+    public long sinceMillis() {
+        return sinceMillis;
+    }
+
+    /** Takes a client's report, and passes it on. Returns whether this member knew the instance before. */
+    public boolean accept(Author author, InstanceReport report) {
+        host.share(author, report);
+        return received(author, report);
+    }
+
+    /** Like {@link #accept}, for a report that another member has passed on. */
+    public boolean received(Author author, InstanceReport report) {
+        var id = new Id(author, report.instance().id());
+        questions.answered(id, report.answers());
+        return store(id, report, host.millis());
+    }
+
+    private synchronized boolean store(Id id, InstanceReport report, long now) {
+        long room = room(id.author());
+        if (room < report.caches().size()) {
+            dropUses((instance, use) -> !isActive(instance, use, now));
+            room = room(id.author());
+        }
+        var known = instances.get(id);
+        if (known != null && report.number() <= known.number()) {
+            return true;
+        }
+        var uses = known == null ? new HashMap<Namespace, Use>() : known.uses();
+        for (var cache : report.caches()) {
+            var before = uses.get(cache.namespace());
+            if (before != null || room-- > 0) {
+                var recent = before == null
+                        ? new CountWindow(CacheTrend.RECENT_MINUTES, CacheTrend.MINUTE_MILLIS)
+                        : before.recent();
+                recent.add(cache.counts(), now);
+                uses.put(cache.namespace(), new Use(cache, recent, now));
+            } else {
+                incompleteUntilMillis = now + CacheTrend.MINUTE_MILLIS;
+            }
+            count(cache.namespace(), cache.counts(), true);
+        }
+        if (!uses.isEmpty()) {
+            instances.put(id, new Instance(report.instance(), report.number(), now, uses));
+        }
+        return known != null;
+    }
+
+    /** An author gets three quarters of the room that the others leave, so it cannot displace them. */
+    private long room(Author author) {
+        long own = 0;
+        long all = 0;
+        for (var entry : instances.entrySet()) {
+            int uses = entry.getValue().uses().size();
+            all += uses;
+            own += entry.getKey().author().equals(author) ? uses : 0;
+        }
+        return (host.usesMax() - all + own) * 3 / 4 - own;
+    }
+
+    /** Adds events that the members have seen, if the namespace is a cache. */
+    void observed(KeyspaceView view, Namespace namespace, CacheCounts counts) {
+        if (view.namespace(namespace).filter(summary -> isCache(view, summary)).isPresent()) {
+            count(namespace, counts, false);
+        }
+    }
+
+    /** Counts expired and evicted entries. Ignores old commits, which a starting node applies again. */
+    public void committed(Commit commit, KeyspaceView view) {
+        if (commit.author().equals(Author.CONCORD)
+                && commit.writtenMillis() >= Math.max(sinceMillis, host.millis() - LISTED_MILLIS)) {
+            commit.forEachPart((first, size) -> observed(
+                    view,
+                    first.namespace(),
+                    CacheCounts.NONE.with(
+                            first instanceof ChangeEvent.EntryExpired ? Count.EXPIRED : Count.EVICTED, size)));
+        }
+    }
+
+    private synchronized void count(Namespace namespace, CacheCounts counts, boolean isReported) {
+        if (trends.containsKey(namespace) || trends.size() < host.usesMax() / USES_PER_TREND) {
+            trends.computeIfAbsent(namespace, name -> new CacheTrend.Recorder()).add(counts, isReported, host.millis());
+        } else {
+            incompleteUntilMillis = host.millis() + CacheTrend.MINUTE_MILLIS;
+        }
+    }
+
+    /** Forgets instances that are gone, and deleted caches. Called periodically. */
+    public synchronized void prune(KeyspaceView view) {
+        long now = host.millis();
+        dropUses((instance, use) -> now - use.atMillis() > LISTED_MILLIS
+                || view.namespace(use.last().namespace()).isEmpty());
+        trends.entrySet()
+                .removeIf(one -> one.getValue().isOutdated(now)
+                        || view.namespace(one.getKey()).isEmpty());
+    }
+
+    private void dropUses(BiPredicate<Instance, Use> dropped) {
+        instances.values().forEach(instance -> instance.uses().values().removeIf(use -> dropped.test(instance, use)));
+        instances.values().removeIf(instance -> instance.uses().isEmpty());
+    }
+
+    private static boolean isActive(Instance instance, Use use, long now) {
+        return !use.last().closed() && now - instance.contactMillis() < SILENT_MILLIS;
+    }
+
+    /** Returns whether an instance or a cache has found no room in the last minute. */
+    public synchronized boolean isIncomplete() {
+        return host.millis() < incompleteUntilMillis;
+    }
+
+    /** Returns whether a namespace is evictable, or an application uses it as a cache. */
+    public synchronized boolean isCache(KeyspaceView view, NamespaceSummary summary) {
+        return summary.isEvictable()
+                || summary.eviction().byApplication() != Evictable.UNSET
+                || trends.containsKey(summary.namespace())
+                || view.subscriptions().all().stream().anyMatch(subscriber -> subscriber.has(summary.namespace()));
+    }
+
+    /** Returns the instances of a cache by name, also those that have ended in the last ten minutes. */
+    public synchronized List<User> users(Namespace namespace) {
+        long now = host.millis();
+        var users = new ArrayList<User>();
+        instances.forEach((id, instance) -> {
+            var use = instance.uses().get(namespace);
+            if (use != null) {
+                users.add(new User(
+                        id.author(),
+                        instance.described(),
+                        use.last(),
+                        CountWindow.sum(use.recent().all(now)),
+                        instance.contactMillis(),
+                        isActive(instance, use, now)));
+            }
+        });
+        users.sort(Comparator.comparing(User::name));
+        return users;
+    }
+
+    public synchronized CacheTrend trend(Namespace namespace, long nowMillis) {
+        boolean hasInstances =
+                instances.values().stream().anyMatch(instance -> instance.uses().containsKey(namespace));
+        return Objects.requireNonNullElseGet(trends.get(namespace), CacheTrend.Recorder::new)
+                .trend(hasInstances, nowMillis);
+    }
+}

@@ -1,0 +1,111 @@
+package io.concord.server.service.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.core.model.Author;
+import io.concord.core.model.Namespace;
+import io.concord.core.protocol.client.CacheCounts;
+import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.core.protocol.client.ClientInstance;
+import io.concord.core.protocol.client.InstanceReport;
+import io.concord.server.service.cache.CacheReports.User;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CacheReportsTest implements CacheReports.Host {
+    private static final Namespace PRICES = new Namespace("prices");
+    private static final Author SHOP = new Author("", "shop");
+    private static final Author BILLING = new Author("", "billing");
+    private static final long MINUTE = CacheTrend.MINUTE_MILLIS;
+
+    private long now = 1_000 * MINUTE;
+    private long number;
+    private final CacheReports reports = new CacheReports(this);
+
+    @Override
+    public long millis() {
+        return now;
+    }
+
+    @Override
+    public long usesMax() {
+        return 8;
+    }
+
+    private InstanceReport report(String id, long hits, long misses, InstanceReport.Answer... answers) {
+        var counts = CacheCounts.NONE.with(Count.HITS, hits).with(Count.MISSES, misses);
+        return new InstanceReport(
+                new ClientInstance(id, "shop", id, 7, "1"),
+                ++number,
+                List.of(new InstanceReport.Cache(PRICES, "local", List.of(), counts, 0, "", false)),
+                List.of(answers));
+    }
+
+    private CacheTrend afterMinutes(int minutes, long hits, long misses) {
+        for (int i = 0; i < minutes; i++) {
+            now += MINUTE;
+            reports.accept(SHOP, report("web-1", hits, misses));
+        }
+        return reports.trend(PRICES, now);
+    }
+
+    @Test
+    void a_fall_shows_at_once_and_until_the_cache_recovers() {
+        assertThat(afterMinutes(90, 200_000, 10).fellAt()).isEmpty();
+
+        var fallen = afterMinutes(1, 0, 1_000);
+
+        assertThat(fallen.lastMinute().hitRate()).hasValue(0);
+        assertThat(fallen.fellAt()).hasValue(59);
+        assertThat(afterMinutes(9, 100, 900).fellAt()).hasValue(50);
+        assertThat(afterMinutes(1, 990, 10).fellAt()).isEmpty();
+        assertThat(afterMinutes(1, 0, 3).fellAt()).isEmpty();
+        assertThat(afterMinutes(60, 0, 0).minutes()).allMatch(CacheCounts::isEmpty);
+    }
+
+    @Test
+    void a_resent_report_counts_once_and_another_subject_has_its_own_instance() {
+        var report = report("web-1", 5, 0);
+
+        reports.accept(BILLING, report("web-1", 0, 1));
+        reports.accept(SHOP, report);
+        reports.received(SHOP, report);
+
+        assertThat(reports.users(PRICES))
+                .map(user -> user.author().subject() + user.recent().calls())
+                .containsExactlyInAnyOrder("shop5", "billing1");
+    }
+
+    @Test
+    void one_subject_leaves_room_for_others_and_silent_instances_give_theirs_up() {
+        IntStream.range(0, 100).forEach(i -> reports.accept(SHOP, report("web-" + i, Long.MAX_VALUE, -1)));
+        reports.accept(BILLING, report("batch", 0, 0));
+
+        assertThat(reports.users(PRICES)).hasSize(7).map(User::author).contains(BILLING);
+        assertThat(reports.isIncomplete()).isTrue();
+        assertThat(reports.trend(PRICES, now).recent().hitRate()).hasValue(1);
+
+        now += MINUTE;
+        assertThat(reports.users(PRICES)).noneMatch(User::isActive);
+        reports.accept(SHOP, report("new", 0, 0));
+
+        assertThat(reports.users(PRICES)).map(User::name).containsExactly("shop on new (pid 7)");
+    }
+
+    @Test
+    void only_the_asked_instance_can_answer() {
+        reports.accept(SHOP, report("web-1", 0, 0));
+        var asked = reports.questions().ask(Set.of(PRICES), "4711");
+        long id = reports.questions().about(PRICES::equals).get(0).id();
+
+        reports.accept(BILLING, report("web-1", 0, 0, new InstanceReport.Answer(id, PRICES, "wrong")));
+        reports.accept(SHOP, report("web-1", 0, 0, new InstanceReport.Answer(id, PRICES, "right")));
+
+        assertThat(asked.toCompletableFuture().join().answers())
+                .map(InstanceQuestions.Answer::text)
+                .containsExactly("right");
+        assertThat(reports.questions().about(namespace -> false)).isEmpty();
+    }
+}
