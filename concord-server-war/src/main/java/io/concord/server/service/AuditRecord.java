@@ -30,6 +30,9 @@ public interface AuditRecord {
     /** Records that the request only keeps loans or a subscription alive, or is a report. Idle clients send those, so only refusals are reported. */
     default void keepsLoans() {}
 
+    /** Records that an operator evicts from a cache or sets its maximum age. Such a request is recorded with all settings. */
+    default void controlsCache() {}
+
     /** Records that a write is on its way to the log. */
     default void submitted(RequestId requestId, Operation operation) {}
 

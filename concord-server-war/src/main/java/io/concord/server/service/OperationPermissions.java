@@ -2,6 +2,7 @@ package io.concord.server.service;
 
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
+import io.concord.core.command.Administration;
 import io.concord.core.command.Edit;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Namespace;
@@ -28,6 +29,10 @@ final class OperationPermissions implements DataOperation.Handler<List<Permissio
     static List<Permission> of(Operation operation) {
         if (operation instanceof Edit edit) {
             return edit.accept(new EditPermissions());
+        }
+        if (operation instanceof Administration.SetMaxAge set) {
+            return List.of(
+                    Permission.whole(Verb.WRITE, set.namespace()), Permission.whole(Verb.DELETE, set.namespace()));
         }
         return operation instanceof DataOperation data ? data.accept(INSTANCE) : ADMINISTRATION;
     }

@@ -26,7 +26,7 @@ public record WriteContext(Caller caller, RequestId requestId, Deadline deadline
     }
 
     /** Returns the same context with a new id, so that the operation is carried out again. */
-    WriteContext repeated() {
+    public WriteContext repeated() {
         return new WriteContext(caller, new RequestId(UUID.randomUUID().toString()), deadline, fence);
     }
 

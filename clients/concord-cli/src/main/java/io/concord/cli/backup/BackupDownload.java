@@ -24,7 +24,7 @@ record BackupDownload(RemoteCluster cluster, LongConsumer progress) implements N
     @Override
     public void writeTo(FileChannel file) throws IOException {
         var request = Request.get(Routes.CLUSTER_BACKUP);
-        for (var addition : List.of(QueryParameters.EVICTION, QueryParameters.HISTORY)) {
+        for (var addition : List.of(QueryParameters.MAX_AGE, QueryParameters.EVICTION, QueryParameters.HISTORY)) {
             try {
                 copy(request.with(addition, true), file);
                 return;

@@ -159,6 +159,11 @@ final class BackupRestoreCommand extends ChangeCommand {
                     .warn(
                             "the names of authors and the settings for eviction were left out, because the cluster cannot store them yet. To get them, upgrade all members, run 'concord upgrade finish', and restore again");
         }
+        if (restored.getBoolean("maxAgesLeftOut")) {
+            terminal()
+                    .warn(
+                            "the maximum ages of caches were left out, because the cluster cannot store them yet. Set them again after 'concord upgrade finish'");
+        }
         var caches = restored.getJsonArray("cachesRestored").getValuesAs(JsonString::getString);
         if (!caches.isEmpty()) {
             terminal()

@@ -58,6 +58,7 @@ record RestoreUpload(RemoteCluster cluster, BackupFile file, boolean withCaches)
                     .add("history", withHistory)
                     .add("historyLeftOut", verified.hasHistory() && !withHistory)
                     .add("evictionLeftOut", verified.hasEviction() && level < FormatLevel.CACHES)
+                    .add("maxAgesLeftOut", verified.level() >= FormatLevel.FOURTH && level < FormatLevel.FOURTH)
                     .addAll(caches.json())
                     .add("digest", verified.totals().digest().toString())
                     .build();

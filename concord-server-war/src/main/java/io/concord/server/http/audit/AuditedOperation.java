@@ -220,6 +220,11 @@ final class AuditedOperation implements DataOperation.Handler<AuditEvent>, Admin
     }
 
     @Override
+    public AuditEvent setMaxAge(Administration.SetMaxAge set) {
+        return named("set-max-age").with("namespace", set.namespace().name()).with("ageMillis", set.millis());
+    }
+
+    @Override
     public AuditEvent purgeHistory(Administration.PurgeHistory purge) {
         return at("purge-history", purge.at());
     }

@@ -42,6 +42,7 @@ public final class RequestAuditRecord implements AuditRecord {
     private @Nullable Caller caller;
     private @Nullable String call;
     private boolean keepsLoans;
+    private boolean isAlwaysRecorded;
     private @Nullable TakenLock takenLock;
 
     private record TakenLock(Author holder, long token) {}
@@ -110,11 +111,17 @@ public final class RequestAuditRecord implements AuditRecord {
     @Override
     public synchronized void takesLock(Author holder, long token) {
         takenLock = new TakenLock(holder, token);
+        isAlwaysRecorded = true;
+    }
+
+    @Override
+    public synchronized void controlsCache() {
+        isAlwaysRecorded = true;
     }
 
     @Override
     public synchronized void submitted(RequestId requestId, Operation operation) {
-        if (audit.records(AuditKind.WRITES) || needed.contains(Verb.ADMIN) || takenLock != null) {
+        if (audit.records(AuditKind.WRITES) || needed.contains(Verb.ADMIN) || isAlwaysRecorded) {
             writes.add(new Write(requestId, operation));
         }
     }
@@ -136,7 +143,7 @@ public final class RequestAuditRecord implements AuditRecord {
      */
     public synchronized void finished(int status, @Nullable String code, long revision) {
         var kind = kind();
-        var recorded = takenLock != null || (!keepsLoans && kind != null && audit.records(kind));
+        var recorded = isAlwaysRecorded || (!keepsLoans && kind != null && audit.records(kind));
         // A request that wrote something is not counted with the refusals, of which some are held back: a caller could
         // hide a write by adding a refused operation.
         var carriedOut = !writes.isEmpty() && status != ErrorCode.TOO_MANY_REQUESTS.status();

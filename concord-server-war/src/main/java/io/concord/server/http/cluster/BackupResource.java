@@ -37,9 +37,11 @@ public class BackupResource extends StoreResource {
 
     @GET
     public CompletionStage<Response> backUp() {
-        var query = query(Set.of(QueryParameters.TIMEOUT, QueryParameters.HISTORY, QueryParameters.EVICTION));
+        var query = query(Set.of(
+                QueryParameters.TIMEOUT, QueryParameters.HISTORY, QueryParameters.EVICTION, QueryParameters.MAX_AGE));
         int withoutEviction = query.flag(QueryParameters.HISTORY) ? FormatLevel.HISTORY : FormatLevel.FIRST;
-        int level = query.flag(QueryParameters.EVICTION) ? FormatLevel.CACHES : withoutEviction;
+        int withoutMaxAge = query.flag(QueryParameters.EVICTION) ? FormatLevel.CACHES : withoutEviction;
+        int level = query.flag(QueryParameters.MAX_AGE) ? FormatLevel.FOURTH : withoutMaxAge;
         return streams.continued(backups.backUp(caller(), requests.deadline(query)), backup -> response(backup, level));
     }
 

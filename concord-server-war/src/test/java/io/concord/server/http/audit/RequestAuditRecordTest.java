@@ -8,6 +8,7 @@ import io.concord.core.access.Permission;
 import io.concord.core.access.Role;
 import io.concord.core.access.Rules;
 import io.concord.core.access.Verb;
+import io.concord.core.command.Administration;
 import io.concord.core.model.Author;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -129,6 +130,18 @@ class RequestAuditRecordTest {
                 Precondition.none(),
                 Expiry.byDefault(),
                 false);
+    }
+
+    @Test
+    void the_control_of_a_cache_is_recorded_although_writes_are_not() throws IOException {
+        var auditRecord = auditRecord("PUT", "/v1/caches/max-age", "namespace=default");
+        ACCESS.require(caller(auditRecord, Role.WRITER), Rules.NONE, List.of(Permission.everything(Verb.WRITE)));
+
+        auditRecord.controlsCache();
+        auditRecord.submitted(R1, new Administration.SetMaxAge(Namespace.DEFAULT, 5_000));
+        auditRecord.finished(200, null, 1);
+
+        assertThat(lines()).singleElement().asString().contains("alice", "set-max-age", "\"ageMillis\":5000");
     }
 
     @Test

@@ -21,6 +21,9 @@ public sealed interface BackupRecord {
 
     /** Returns the {@link FormatLevel} that a cluster needs to restore this record. */
     default int level() {
+        if (this instanceof Space space && space.eviction().maxAgeMillis() != 0) {
+            return FormatLevel.FOURTH;
+        }
         if ((this instanceof Space space && !space.eviction().equals(EvictionSettings.NONE))
                 || (this instanceof Kept kept && kept.change().hasAuthorName())) {
             return FormatLevel.CACHES;
@@ -43,7 +46,10 @@ public sealed interface BackupRecord {
             return Optional.of(new Policies(StoredPolicy.withoutInherited(policies.all())));
         }
         return this instanceof Space space
-                ? Optional.of(new Space(space.namespace(), space.settings()))
+                ? Optional.of(new Space(
+                        space.namespace(),
+                        space.settings(),
+                        formatLevel >= FormatLevel.CACHES ? space.eviction().withMaxAge(0) : EvictionSettings.NONE))
                 : Optional.empty();
     }
 

@@ -12,12 +12,12 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 
 /**
- * Writes a backup file. Holds only one record in memory. Numbers are big-endian; a string is a u16 length and UTF-8. Version 4 of
+ * Writes a backup file. Holds only one record in memory. Numbers are big-endian; a string is a u16 length and UTF-8. Version 5 of
  * the format:
  *
  * <pre>
  * 8 bytes   magic: CNCDBKUP
- * u8        format version: 4
+ * u8        format version: 5
  * i32, ...  length and header: string cluster id, string cluster, string node, string product version, i64 created ms,
  *             i64 revision, i64 cluster time ms
  * i32, ...  length and record, repeated, see {@link RecordFormat}: leases, revocations, rules, history, then each namespace
@@ -25,7 +25,8 @@ import java.security.MessageDigest;
  * 32 bytes  SHA-256 of all bytes before it
  * </pre>
  *
- * <p>A backup without settings for eviction or names of authors has version 3, and one without history has version 2. Version 1 has no rules either,
+ * <p>A backup without a maximum age has version 4.
+ * One without settings for eviction or names of authors has version 3, and one without history has version 2. Version 1 has no rules either,
  * and no number of rules in the end record; it is only read.
  */
 public final class BackupWriter {
@@ -33,7 +34,7 @@ public final class BackupWriter {
     public static final String MEDIA_TYPE = "application/vnd.concord.backup";
 
     static final byte[] MAGIC = "CNCDBKUP".getBytes(StandardCharsets.US_ASCII);
-    static final int VERSION = 4;
+    static final int VERSION = 5;
     static final int VERSION_WITHOUT_HISTORY = 2;
     static final int VERSION_WITHOUT_RULES = 1;
     static final int DIGEST_BYTES = 32;

@@ -30,6 +30,7 @@ import java.util.List;
  *   6 policies:    u16 count, stored policies (see {@link HistoryFormat}); only from version 3 of the file on
  *   7 change:      see {@link HistoryFormat}; only from version 3 of the file on
  *   8 cache:       like 3, then its settings for eviction (see {@link EvictionFormat}); only from version 4 of the file on
+ *   9 aging cache: like 8, then i64 maximum age ms; only from version 5 of the file on
  * 255 end:         totals, see {@link BackupTotals}
  * </pre>
  *
@@ -57,6 +58,7 @@ public final class RecordFormat {
     private static final int POLICIES = 6;
     private static final int KEPT = 7;
     private static final int CACHE = 8;
+    private static final int AGING_CACHE = 9;
 
     private RecordFormat() {}
 
@@ -122,9 +124,12 @@ public final class RecordFormat {
                         EntryFormat.readAuthor(in));
             case REVOCATION -> new BackupRecord.Revocation(TokenFormat.readSelector(in), requireDeadline(in.i64()));
             case SPACE -> new BackupRecord.Space(new Namespace(in.string()), EntryFormat.readSettings(in));
-            case CACHE ->
+            case CACHE, AGING_CACHE ->
                 new BackupRecord.Space(
-                        new Namespace(in.string()), EntryFormat.readSettings(in), EvictionFormat.read(in));
+                        new Namespace(in.string()),
+                        EntryFormat.readSettings(in),
+                        EvictionFormat.read(in)
+                                .withMaxAge(kind == CACHE ? 0 : Limits.requireTtl("maximum age", in.i64())));
             case RULE -> new BackupRecord.Rule(RuleFormat.read(in));
             case POLICIES -> new BackupRecord.Policies(in.list(HistoryFormat::readStoredPolicy));
             case KEPT -> new BackupRecord.Kept(HistoryFormat.readChange(in));
@@ -184,11 +189,16 @@ public final class RecordFormat {
         @Override
         public ByteWriter space(BackupRecord.Space space) {
             boolean isCache = space.level() >= FormatLevel.CACHES;
+            long maxAge = space.eviction().maxAgeMillis();
+            int cache = maxAge == 0 ? CACHE : AGING_CACHE;
             var out = new ByteWriter()
-                    .u8(isCache ? CACHE : SPACE)
+                    .u8(isCache ? cache : SPACE)
                     .string(space.namespace().name());
             EntryFormat.writeSettings(out, space.settings());
-            return isCache ? EvictionFormat.write(out, space.eviction()) : out;
+            if (isCache) {
+                EvictionFormat.write(out, space.eviction());
+            }
+            return maxAge == 0 ? out : out.i64(maxAge);
         }
 
         @Override

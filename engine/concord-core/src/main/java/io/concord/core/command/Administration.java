@@ -7,8 +7,10 @@ import io.concord.core.backup.BackupTotals;
 import io.concord.core.history.HistoryPolicy;
 import io.concord.core.history.Scope;
 import io.concord.core.model.EntryName;
+import io.concord.core.model.EvictionSettings;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Limits;
+import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.TokenSelector;
 import io.concord.core.operation.Operation;
@@ -19,7 +21,7 @@ import java.util.Optional;
 
 /**
  * An operation that administers the store: its rules, the revocation of tokens, the tokens and keys of Concord itself, the
- * history, and restores. A full store allows it except for the parts of a restore, because it adds little, and an administrator may need it to
+ * history, the maximum age of caches, and restores. A full store allows it except for the parts of a restore, because it adds little, and an administrator may need it to
  * make room or to stop a stolen token.
  */
 public sealed interface Administration extends Operation {
@@ -223,6 +225,22 @@ public sealed interface Administration extends Operation {
         }
     }
 
+    /**
+     * Limits the age of the values of a cache, whatever their time to live. The outcome counts the entries that expire at once.
+     *
+     * @param millis 0 removes the limit
+     */
+    record SetMaxAge(Namespace namespace, long millis) implements Administration {
+        public SetMaxAge {
+            EvictionSettings.requireMaxAge(millis);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.setMaxAge(this);
+        }
+    }
+
     /** One method for each type of operation. */
     interface Handler<R> {
         R revokeTokens(RevokeTokens revokeTokens);
@@ -254,5 +272,7 @@ public sealed interface Administration extends Operation {
         R deleteHistoryPolicy(DeleteHistoryPolicy deleteHistoryPolicy);
 
         R purgeHistory(PurgeHistory purgeHistory);
+
+        R setMaxAge(SetMaxAge setMaxAge);
     }
 }

@@ -19,7 +19,8 @@ public final class CommandLevel {
      * new tag of an existing one, must be listed here with a level from {@link io.concord.core.format.FormatVersions}.
      */
     public static int of(Operation operation) {
-        if (operation instanceof Administration.FinishRestore finish && !finish.withCaches()) {
+        if (operation instanceof Administration.SetMaxAge
+                || (operation instanceof Administration.FinishRestore finish && !finish.withCaches())) {
             return FormatLevel.FOURTH;
         }
         if (operation instanceof Administration.RestorePart part) {

@@ -38,6 +38,7 @@ import java.util.List;
  * 40 put history policy: policy (see {@link HistoryFormat})
  * 41 delete that policy: scope
  * 42 purge history:      name
+ * 44 set maximum age:    string namespace, i64 ms (0 none)
  * 50 and above:          see {@link EditFormat}
  * </pre>
  *
@@ -62,6 +63,7 @@ public final class OperationFormat {
     private static final int PUT_HISTORY_POLICY = 40;
     private static final int DELETE_HISTORY_POLICY = 41;
     private static final int PURGE_HISTORY = 42;
+    private static final int SET_MAX_AGE = 44;
 
     private OperationFormat() {}
 
@@ -109,6 +111,7 @@ public final class OperationFormat {
             case PUT_HISTORY_POLICY -> new Administration.PutHistoryPolicy(HistoryFormat.readPolicy(in));
             case DELETE_HISTORY_POLICY -> new Administration.DeleteHistoryPolicy(HistoryFormat.readScope(in));
             case PURGE_HISTORY -> new Administration.PurgeHistory(EntryFormat.readName(in));
+            case SET_MAX_AGE -> new Administration.SetMaxAge(EntryFormat.readNamespace(in), in.i64());
             default -> tag >= EditFormat.FIRST ? EditFormat.read(tag, in) : DataFormat.read(tag, in);
         };
     }
@@ -216,6 +219,12 @@ public final class OperationFormat {
         @Override
         public ByteWriter purgeHistory(Administration.PurgeHistory purge) {
             return EntryFormat.writeName(out.u8(PURGE_HISTORY), purge.at());
+        }
+
+        @Override
+        public ByteWriter setMaxAge(Administration.SetMaxAge set) {
+            return EntryFormat.writeNamespace(out.u8(SET_MAX_AGE), set.namespace())
+                    .i64(set.millis());
         }
 
         @Override

@@ -6,14 +6,27 @@ package io.concord.core.model;
  *
  * @param entriesMax the application's limit; 0 for none. The operator's is in {@link NamespaceSettings}
  * @param bytesMax likewise
+ * @param maxAgeMillis the operator's limit for the age of cached values; 0 for none
  */
-public record EvictionSettings(Evictable byOperator, Evictable byApplication, long entriesMax, long bytesMax) {
+public record EvictionSettings(
+        Evictable byOperator, Evictable byApplication, long entriesMax, long bytesMax, long maxAgeMillis) {
     public static final EvictionSettings NONE = new EvictionSettings(Evictable.UNSET, Evictable.UNSET, 0, 0);
 
     public EvictionSettings {
         NamespaceSettings.requireLimits(entriesMax, bytesMax);
+        requireMaxAge(maxAgeMillis);
         if (byOperator == Evictable.IF_EMPTY || byApplication == Evictable.IF_EMPTY) {
             throw new InvalidValueException("a namespace is evictable, not evictable or undecided, but not 'if empty'");
+        }
+    }
+
+    public EvictionSettings(Evictable byOperator, Evictable byApplication, long entriesMax, long bytesMax) {
+        this(byOperator, byApplication, entriesMax, bytesMax, 0);
+    }
+
+    public static void requireMaxAge(long millis) {
+        if (millis != 0) {
+            Limits.requireTtl("maximum age", millis);
         }
     }
 
@@ -36,7 +49,11 @@ public record EvictionSettings(Evictable byOperator, Evictable byApplication, lo
     }
 
     public EvictionSettings withOperator(Evictable statement) {
-        return new EvictionSettings(statement, byApplication, entriesMax, bytesMax);
+        return new EvictionSettings(statement, byApplication, entriesMax, bytesMax, maxAgeMillis);
+    }
+
+    public EvictionSettings withMaxAge(long millis) {
+        return new EvictionSettings(byOperator, byApplication, entriesMax, bytesMax, millis);
     }
 
     /** Returns the settings in force: those of the operator, with the application's limits where they have none. */

@@ -7,15 +7,23 @@ import java.util.List;
  *
  * @param all the stamp at which all keys count as invalidated; 0 if there is no new one
  * @param slots by ascending stamp
+ * @param maxAgeMillis the present maximum age of the cache; 0 for none
  */
-public record Invalidated(long all, List<Slot> slots) {
+public record Invalidated(long all, List<Slot> slots, long maxAgeMillis) {
     public static final Invalidated NOTHING = new Invalidated(0, List.of());
 
     /** The value of {@code all} for a namespace that is not open as a cache. The store does not record its changes. */
     public static final long CLOSED = Long.MAX_VALUE;
 
+    /** The fingerprint that each change of the maximum age invalidates. */
+    public static final int MAX_AGE_SET = 2;
+
     public Invalidated {
         slots = List.copyOf(slots);
+    }
+
+    public Invalidated(long all, List<Slot> slots) {
+        this(all, slots, 0);
     }
 
     /** The invalidation of all keys and tags with a fingerprint. */

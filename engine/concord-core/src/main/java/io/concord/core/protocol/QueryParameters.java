@@ -101,6 +101,15 @@ public final class QueryParameters {
     /** Whether a backup has the settings for eviction, and the history. */
     public static final String EVICTION = "eviction";
 
+    /** Includes the maximum ages of caches in a backup, and all that {@link #EVICTION} includes. */
+    public static final String MAX_AGE = "max-age";
+
+    /** The key of a cached value as the store has it, such as {@code l:4711}. */
+    public static final String STORED_KEY = "stored-key";
+
+    /** Selects all values of a cache. */
+    public static final String ALL = "all";
+
     /** The name of a namespace, if the path does not contain it. */
     public static final String NAMESPACE = "namespace";
 

@@ -137,6 +137,11 @@ final class AdministrationApplier implements Administration.Handler<Outcome> {
     }
 
     @Override
+    public Outcome setMaxAge(Administration.SetMaxAge set) {
+        return MaxAge.set(set, draft);
+    }
+
+    @Override
     public Outcome recordToken(Administration.RecordToken record) {
         return new TokenApplier(draft).record(record);
     }

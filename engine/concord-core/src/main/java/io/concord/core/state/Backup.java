@@ -38,8 +38,13 @@ final class Backup {
             }
         }
         for (var space : view.state().contents().spaces()) {
-            var eviction = level >= FormatLevel.CACHES ? space.getValue().eviction() : EvictionSettings.NONE;
-            backup.write(new BackupRecord.Space(space.getKey(), space.getValue().settings(), eviction));
+
+            backup.write(new BackupRecord.Space(
+                            space.getKey(),
+                            space.getValue().settings(),
+                            space.getValue().eviction())
+                    .upTo(level)
+                    .orElseThrow());
             for (var entry : space.getValue().entries()) {
                 backup.write(new BackupRecord.Stored(entry.getValue()));
             }
@@ -48,6 +53,9 @@ final class Backup {
     }
 
     private static int levelNeeded(KeyspaceView view, History history) {
+        if (view.namespaces().stream().anyMatch(space -> space.eviction().maxAgeMillis() != 0)) {
+            return FormatLevel.FOURTH;
+        }
         if (view.namespaces().stream().anyMatch(space -> !space.eviction().equals(EvictionSettings.NONE))) {
             return FormatLevel.CACHES;
         }

@@ -38,6 +38,9 @@ record ContentsReader(SnapshotInput in, Header header) {
             if (in.hasCaches()) {
                 space = space.with(EvictionFormat.read(frame)).afterEvicting(frame.i64());
             }
+            if (in.hasSubscribers()) {
+                space = space.with(space.eviction().withMaxAge(frame.i64()));
+            }
             frame.expectEnd();
             require(isAfter(last, namespace), "namespaces out of order");
             require(entries >= 0, "a namespace with " + entries + " entries");

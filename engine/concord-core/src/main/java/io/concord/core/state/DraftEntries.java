@@ -103,6 +103,7 @@ final class DraftEntries {
         invalidations.ofKey(at.namespace(), at.key());
         gate.changes(at.namespace(), at.key());
         long revision = nextRevision();
+        var space = space(at.namespace());
         // An equal key is in the tree already. Keeping it saves memory and makes the change smaller.
         var entry = new Entry(
                 previous == null ? at.key() : previous.key(),
@@ -112,9 +113,9 @@ final class DraftEntries {
                 previous == null ? 1 : previous.version() + 1,
                 moment.author(),
                 moment.writtenMillis(),
-                lifetime,
+                maxAge(space).ofWrite(at.key(), lifetime),
                 tags);
-        contents = contents.with(at.namespace(), space(at.namespace()).put(entry, previous));
+        contents = contents.with(at.namespace(), space.put(entry, previous));
         changes.add(
                 new Change.Single(new ChangeEvent.EntryWritten(at.namespace(), entry, Optional.ofNullable(previous))));
         return entry;
@@ -137,7 +138,8 @@ final class DraftEntries {
     }
 
     /** Replaces the lifetime of an existing entry. Makes no commit, because the revision of the entry stays the same. */
-    void touch(Namespace namespace, Entry entry, Lifetime lifetime) {
+    void touch(Namespace namespace, Entry entry, Lifetime wanted) {
+        var lifetime = maxAge(space(namespace)).ofTouch(entry, wanted);
         gate.touches(namespace, entry, lifetime);
         contents = contents.with(namespace, space(namespace).put(entry.with(lifetime), entry));
     }
@@ -191,6 +193,15 @@ final class DraftEntries {
     long evict(Namespace namespace, PersistentMap<Key, Entry> chosen) {
         var rest = space(namespace).without(chosen).afterEvicting(chosen.size());
         return removeAll(namespace, chosen, rest, Removal.DELETED_QUIETLY);
+    }
+
+    /** Removes existing entries before their deadlines, and returns their number. */
+    long expireAll(Namespace namespace, PersistentMap<Key, Entry> expired) {
+        return removeAll(namespace, expired, space(namespace).without(expired), Removal.EXPIRED);
+    }
+
+    private MaxAge maxAge(Space space) {
+        return new MaxAge(space.eviction().maxAgeMillis(), moment);
     }
 
     private long removeAll(Namespace namespace, PersistentMap<Key, Entry> removed, Space rest, Removal removal) {

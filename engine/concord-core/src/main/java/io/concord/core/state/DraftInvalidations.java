@@ -7,6 +7,7 @@ import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Invalidation;
 import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
@@ -78,6 +79,11 @@ final class DraftInvalidations {
         if (CacheKeys.overlaps(keys)) {
             await(namespace);
         }
+    }
+
+    void ofMaxAge(Namespace namespace) {
+        current = current.of(namespace, Invalidated.MAX_AGE_SET);
+        await(namespace);
     }
 
     void ofTag(DataOperation.DeleteTagged delete) {

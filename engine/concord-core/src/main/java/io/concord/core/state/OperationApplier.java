@@ -83,7 +83,8 @@ final class OperationApplier extends StepApplier {
                     before.byOperator(),
                     statement(open, found),
                     open.entriesMax().orElse(before.entriesMax()),
-                    open.bytesMax().orElse(before.bytesMax())));
+                    open.bytesMax().orElse(before.bytesMax()),
+                    before.maxAgeMillis()));
         });
     }
 

@@ -36,7 +36,7 @@ import java.nio.charset.StandardCharsets;
  * frame    for each token that Concord issued, by ascending id, see {@link TokenRecordFormat}
  * frame    for each signing key, the oldest first, see {@link TokenRecordFormat}
  * frame    for each namespace, by ascending name: string name, settings, i32 entries,
- *            settings for eviction (see {@link io.concord.core.wire.EvictionFormat}), i64 evictions; followed by
+ *            settings for eviction (see {@link io.concord.core.wire.EvictionFormat}), i64 evictions, i64 maximum age ms; followed by
  *   frame    for each entry, by ascending key
  * frame    for each commit, by ascending revision: i64 revision, author, i64 written ms, i32 events; followed by
  *   frame    for each event, see {@link EventFormat}
@@ -61,7 +61,7 @@ import java.nio.charset.StandardCharsets;
  * </pre>
  *
  * <p>{@link EntryFormat} describes entries, authors and settings, and {@link OutcomeFormat} describes outcomes. Each state has
- * exactly one snapshot, so the SHA-256 of the snapshot is the digest of the state. Version 6 has no subscribers, i32 slots,
+ * exactly one snapshot, so the SHA-256 of the snapshot is the digest of the state. Version 6 has no subscribers, no maximum age, i32 slots,
  * and only the outcome of a reply. Version 5 has nothing about
  * caches, and version 4 no frames of the history either. Earlier versions were never released and cannot be read.
  */

@@ -95,6 +95,9 @@ final class SnapshotWriter {
         if (version >= SnapshotFormat.FIRST_VERSION_WITH_CACHES) {
             EvictionFormat.write(head, space.eviction()).i64(space.evictions());
         }
+        if (version >= SnapshotFormat.FIRST_VERSION_WITH_SUBSCRIBERS) {
+            head.i64(space.eviction().maxAgeMillis());
+        }
         writeFrame(head);
         for (var entry : space.entries()) {
             writeFrame(EntryFormat.write(EntryFormat.writerFor(entry.getValue()), entry.getValue()));

@@ -17,10 +17,12 @@ public final class Subscriptions {
     private static final int SLOTS_MAX = 2 * Invalidations.KEPT_MAX;
 
     private final long revision;
+    private final Contents contents;
     private final Invalidations invalidations;
 
     Subscriptions(State state) {
         this.revision = state.revision();
+        this.contents = state.contents();
         this.invalidations = state.invalidations();
     }
 
@@ -53,7 +55,11 @@ public final class Subscriptions {
                     ? new Invalidated(Invalidated.CLOSED, List.of())
                     : table.after(request.seen(), slotsLeft);
             slotsLeft -= cache.slots().size();
-            caches.add(cache);
+            var space = contents.space(namespace);
+            caches.add(new Invalidated(
+                    cache.all(),
+                    cache.slots(),
+                    space == null ? 0 : space.eviction().maxAgeMillis()));
         }
         boolean active = find(request, author)
                 .filter(known ->

@@ -176,7 +176,7 @@ class BackupFileTest {
         byte[] newer = SampleBackup.file();
         newer[BackupWriter.MAGIC.length] = 9;
 
-        assertThat(refusal(newer)).hasMessage("backup has format version 9; this node reads 4: upgrade it");
+        assertThat(refusal(newer)).hasMessage("backup has format version 9; this node reads 5: upgrade it");
     }
 
     @Test

@@ -35,6 +35,8 @@ public final class SampleCacheCommands {
                         (name, change) -> commands.put("command-v5-" + name, new Command.Write(origin, 5_000, change)));
         commands.put("command-v5-evict", new Command.Evict(100, PRICES, 7, List.of(new Key("tea"), new Key("rice"))));
         commands.put("command-v6-dismiss", new Command.Dismiss(100, List.of(4L), List.of(2L, 3L)));
+        commands.put(
+                "command-v6-max-age", new Command.Write(origin, 5_000, new Administration.SetMaxAge(PRICES, 60_000)));
         var copy = new Edit.Copy(Scope.prefix(PRICES, "a/"), Scope.prefix(PRICES, "b/"), false, true);
         commands.put(
                 "command-v5-bound-copy",

@@ -529,6 +529,11 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
     }
 
     @Override
+    public Outcome setMaxAge(Administration.SetMaxAge set) {
+        throw new UnsupportedOperationException("the simulated log ends at level 3");
+    }
+
+    @Override
     public Outcome purgeHistory(Administration.PurgeHistory purge) {
         state.purged = purge.at();
         return changeHistory(countVersions(List.of(purge.at())) > 0, () -> state.history.keep(purge.at(), 1));

@@ -23,7 +23,7 @@ import io.concord.core.wire.EntryFormat;
  *  6 loading
  *  7 recalled:             recalls, see {@link LoanFormat}
  *  8 changed:              i64 stamp, bool active, u16 count of caches; for each of them and then for the tags:
- *                          i64 stamp of all keys, u16 count of (i32 fingerprint, i64 stamp)
+ *                          i64 stamp of all keys, u16 count of (i32 fingerprint, i64 stamp), i64 maximum age ms
  * 64 precondition failed:  i64 entry revision, optional entry
  * 65 failed:               u8 effect (0 refused, 1 unavailable, 2 indeterminate), string code, string detail
  * 66 request forgotten
@@ -114,11 +114,12 @@ final class OutcomeFormat {
         return out.i64(invalidated.all())
                 .list(
                         invalidated.slots(),
-                        (to, slot) -> to.i32(slot.fingerprint()).i64(slot.stamp()));
+                        (to, slot) -> to.i32(slot.fingerprint()).i64(slot.stamp()))
+                .i64(invalidated.maxAgeMillis());
     }
 
     private static Invalidated readInvalidated(ByteReader in) {
-        return new Invalidated(in.i64(), in.list(from -> new Invalidated.Slot(from.i32(), from.i64())));
+        return new Invalidated(in.i64(), in.list(from -> new Invalidated.Slot(from.i32(), from.i64())), in.i64());
     }
 
     private static Effect readEffect(ByteReader in) {
