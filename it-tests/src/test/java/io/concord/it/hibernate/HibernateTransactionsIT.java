@@ -1,16 +1,21 @@
 package io.concord.it.hibernate;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.core.protocol.client.CacheCounts;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.it.BesideSharedCluster;
 import io.concord.jcache.hibernate.ConcordRegionFactory;
+import io.concord.jcache.management.CacheStatistics;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import javax.cache.CacheManager;
 import org.hibernate.CacheMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -100,6 +105,31 @@ class HibernateTransactionsIT {
         });
 
         wallets.assertCurrentUntilCached(id, writer, reader);
+    }
+
+    @Test
+    void the_counts_for_operators_agree_with_the_statistics_of_hibernate() throws Exception {
+        var instance = wallets.start(Map.of(Wallets.STRATEGY, strategy));
+        var id = wallets.add(instance);
+        writer.inTransaction(session -> session.find(Wallet.class, id).balance++);
+        wallets.assertCurrentUntilCached(id, instance);
+
+        var manager =
+                (CacheManager) requireNonNull(instance.getProperties().get("hibernate.javax.cache.cache_manager"));
+        var counts = CacheCounts.NONE;
+        for (var name : manager.getCacheNames()) {
+            counts = counts.plus(manager.getCache(name)
+                    .unwrap(CacheStatistics.class)
+                    .activity()
+                    .totals());
+        }
+
+        var own = instance.getStatistics();
+        assertThat(counts.get(Count.HITS))
+                .isEqualTo(own.getSecondLevelCacheHitCount()
+                        + own.getNaturalIdCacheHitCount()
+                        + own.getQueryCacheHitCount());
+        assertThat(counts.get(Count.LOADS)).isBetween(own.getQueryCacheMissCount() + 1, counts.get(Count.MISSES));
     }
 
     @Test

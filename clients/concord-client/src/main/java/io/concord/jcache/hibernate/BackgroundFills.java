@@ -144,6 +144,7 @@ final class BackgroundFills {
                                 .thenCompose(request::apply)
                                 .handle((done, failure) -> {
                                     if (failure != null) {
+                                        requests.activity().notStored(failure);
                                         policy.notStored(failure);
                                     }
                                     return true;

@@ -42,6 +42,16 @@ final class QueryStorage extends RegionStorage {
     public @Nullable Object getFromCache(Object key, SharedSessionContractImplementor session) {
         var context = TransactionContext.of(session);
         var stored = region.get(key(key));
+        var result = validated(stored, context, session);
+        context.queryNanos = result == null ? System.nanoTime() : 0;
+        if (stored != null && result == null) {
+            region.activity.rejectHit();
+        }
+        return result;
+    }
+
+    private @Nullable Object validated(
+            @Nullable Object stored, TransactionContext context, SharedSessionContractImplementor session) {
         if (!(stored instanceof Object[] entry)
                 || !entry[1].equals(connection.clusterId())
                 || tables.policy.isOffline()) {
@@ -57,9 +67,15 @@ final class QueryStorage extends RegionStorage {
         var marked = Arrays.asList((String[]) entry[3]);
         context.outdatesQuery = table -> {
             int fingerprint = tables.name(table).fingerprint();
-            return tables.isBypassed(table)
+            boolean outdates = tables.isBypassed(table)
                     || changed.test(fingerprint)
                     || marked.contains(Integer.toString(fingerprint));
+            if (outdates) {
+                // Hibernate asks for no further table.
+                region.activity.rejectHit();
+                context.queryNanos = System.nanoTime();
+            }
+            return outdates;
         };
         return types.resolved(entry[0], session.getFactory().getTypeConfiguration());
     }
@@ -80,6 +96,10 @@ final class QueryStorage extends RegionStorage {
             return;
         }
         var context = TransactionContext.of(session);
+        if (context.queryNanos != 0) {
+            region.activity.loaded(context.queryNanos);
+            context.queryNanos = 0;
+        }
         var start = context.startOfLoad();
         var marks = region.policy.isOffline() ? null : tables.marksFor(LocalCache.ANY_KEY, start);
         if (marks != null && marks.isUsableFor(start)) {

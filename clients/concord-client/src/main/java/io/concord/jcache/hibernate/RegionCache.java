@@ -1,6 +1,7 @@
 package io.concord.jcache.hibernate;
 
 import io.concord.core.model.Key;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.Outage;
@@ -9,6 +10,7 @@ import io.concord.jcache.codec.Labelled;
 import io.concord.jcache.local.LocalCache;
 import io.concord.jcache.local.LocalEntries;
 import io.concord.jcache.local.ResultParts;
+import io.concord.jcache.management.CacheActivity;
 import io.concord.jcache.operation.RowRequests;
 import io.concord.jcache.result.Scope;
 import java.util.Map;
@@ -36,6 +38,7 @@ final class RegionCache {
     final RegionPolicy policy;
     final RowRequests requests;
     final ChangeMarks marks;
+    final CacheActivity activity;
 
     /** Counts the evictions by the application. It may have changed a row by JDBC, after its transaction wrote that row. */
     final AtomicLong manualEvictions = new AtomicLong();
@@ -55,6 +58,7 @@ final class RegionCache {
         this.policy = new RegionPolicy(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage);
         this.results = cache.results(policy);
         this.parts = ResultParts.of(results);
+        this.activity = parts.shared().activity();
         this.requests = new RowRequests(parts.shared());
         this.marks = new ChangeMarks(requests);
         this.fills = new BackgroundFills(requests, policy, this::name);
@@ -74,6 +78,10 @@ final class RegionCache {
     /** Returns all names that any JVM may have for a key. */
     Set<Key> names(Object key) {
         return parts.shared().namesToEvict(key);
+    }
+
+    void countEviction(Object key) {
+        activity.add(key == ALL ? Count.CLEARS : Count.REMOVED, 1);
     }
 
     void beginChange(Object key) {
@@ -108,6 +116,10 @@ final class RegionCache {
         var value = ownValue(stored);
         if (value == null) {
             fills.forget(key);
+            if (stored != null) {
+                activity.rejectHit();
+                activity.problem("a stored row has another mapping or database");
+            }
         }
         return value;
     }
@@ -186,6 +198,7 @@ final class RegionCache {
         try {
             return snapshot.join();
         } catch (CompletionException e) {
+            activity.notStored(e);
             policy.notStored(e);
             return null;
         }

@@ -159,6 +159,9 @@ final class RegionChanges {
 
     /** Lets this JVM use the keys again. */
     void release() {
+        changes.values().stream()
+                .filter(change -> !change.isInsert || change.key == RegionCache.ALL)
+                .forEach(change -> region.countEviction(change.key));
         changes.keySet().forEach(region::endChange);
     }
 

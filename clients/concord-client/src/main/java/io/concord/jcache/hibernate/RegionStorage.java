@@ -34,6 +34,7 @@ class RegionStorage implements DomainDataStorageAccess {
 
     @Override
     public void evictData(Object key) {
+        region.countEviction(key);
         region.manualEvictions.incrementAndGet();
         region.policy.await(region.evict(key), RegionChanges.NOT_EVICTED);
     }

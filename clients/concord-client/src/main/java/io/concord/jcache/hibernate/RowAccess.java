@@ -50,10 +50,16 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
         var stored = getStorageAccess().getFromCache(key, session);
         if (stored instanceof Item item) {
             // An item from the future shows a wrong clock. It is current all the same.
-            return item.isReadable(timestamp(session))
-                            || !item.isReadable(getRegion().getRegionFactory().nextTimestamp())
-                    ? item.getValue()
-                    : null;
+            if (item.isReadable(timestamp(session))
+                    || !item.isReadable(getRegion().getRegionFactory().nextTimestamp())) {
+                return item.getValue();
+            }
+            cache.activity.rejectHit();
+            TransactionContext.of(session).missed(key);
+            return null;
+        }
+        if (stored == null) {
+            TransactionContext.of(session).missed(key);
         }
         if (stored == null && strategy == AccessType.TRANSACTIONAL) {
             var newRow = TransactionContext.of(session).newRow(cache, key);
@@ -83,6 +89,7 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
             Object value,
             @Nullable Object version,
             boolean minimal) {
+        TransactionContext.of(session).loaded(cache, key);
         boolean refreshes = session.getCacheMode() == CacheMode.REFRESH;
         if (refreshes) {
             cache.expectRefresh(key);

@@ -38,6 +38,9 @@ final class TransactionContext implements CacheTransactionSynchronization {
     /** Tells whether a table has changed since the load of the query result that was read last. */
     Predicate<Object> outdatesQuery = table -> true;
 
+    /** The {@link System#nanoTime} at which a query missed; 0 once its load is counted. */
+    long queryNanos;
+
     private final SharedSessionContractImplementor session;
     private final StoreConnection connection;
     private final RegionFactory clock;
@@ -48,6 +51,8 @@ final class TransactionContext implements CacheTransactionSynchronization {
     private long timestamp;
     private boolean isJoined;
     private boolean isObserving;
+    private @Nullable Object missedKey;
+    private long missedNanos;
     private boolean hasWritten;
     private boolean seesStatements;
 
@@ -74,6 +79,19 @@ final class TransactionContext implements CacheTransactionSynchronization {
     Start startOfLoad() {
         hasLoaded = true;
         return start;
+    }
+
+    void missed(Object key) {
+        missedKey = key;
+        missedNanos = System.nanoTime();
+    }
+
+    /** Counts a load if it follows the miss of its key. Other rows are a by-product of a query. */
+    void loaded(RegionCache region, Object key) {
+        if (key.equals(missedKey)) {
+            missedKey = null;
+            region.activity.loaded(missedNanos);
+        }
     }
 
     private void restart() {

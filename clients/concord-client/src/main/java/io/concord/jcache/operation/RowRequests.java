@@ -11,6 +11,7 @@ import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.jcache.management.CacheActivity;
 import io.concord.transport.StoreConnection;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,10 @@ public final class RowRequests {
     /** Returns a number that changes when the store is reset or replaced. */
     public int epoch() {
         return store.opening().epoch();
+    }
+
+    public CacheActivity activity() {
+        return call.wiring().statistics().activity();
     }
 
     public StoreConnection connection() {

@@ -159,8 +159,8 @@ public final class RaftNode implements AutoCloseable {
                 store.replies(),
                 new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
         this.subscribers = new NodeSubscribers(member, log, clock, threads.answers());
-        this.caches =
-                new NodeCaches(member, log, cluster, new ReportsHost(member, subscribers, clock, threads.answers()));
+        this.caches = new NodeCaches(
+                member, log, cluster, new ReportsHost(member, log, subscribers, clock, threads.answers()));
         store.onCommit(caches::committed);
         member.onLeadershipChange(this::leadershipChanged);
     }

@@ -6,6 +6,7 @@ import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.state.Subscriber;
 import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.peers.PeerMessage;
+import io.concord.server.raft.requests.RaftLog;
 import io.concord.server.service.cache.CacheReports;
 import java.time.Clock;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Connects {@link CacheReports} to the other members. */
-record ReportsHost(RaftMember member, NodeSubscribers subscribers, Clock clock, Executor answers)
+record ReportsHost(RaftMember member, RaftLog log, NodeSubscribers subscribers, Clock clock, Executor answers)
         implements CacheReports.Host {
     @Override
     public void share(Author author, InstanceReport report) {
@@ -23,6 +24,11 @@ record ReportsHost(RaftMember member, NodeSubscribers subscribers, Clock clock, 
     @Override
     public void share(InstanceReport.Question question) {
         member.peers().sendToOthers(new PeerMessage.Asked(question));
+    }
+
+    @Override
+    public List<Subscriber> presentSubscribers() {
+        return log.localView().subscriptions().all();
     }
 
     @Override

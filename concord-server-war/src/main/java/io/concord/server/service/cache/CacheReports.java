@@ -41,6 +41,10 @@ public final class CacheReports {
 
         default void share(InstanceReport.Question question) {}
 
+        default List<Subscriber> presentSubscribers() {
+            return List.of();
+        }
+
         /** Returns the subscribers that have recently delayed a writer, once for each delay. */
         default List<Subscriber> lateSubscribers() {
             return List.of();

@@ -1,6 +1,7 @@
 package io.concord.server.service.cache;
 
 import io.concord.core.model.Namespace;
+import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.protocol.client.InstanceReport.Question;
 import java.util.ArrayDeque;
@@ -71,6 +72,14 @@ public final class InstanceQuestions {
                             user.name());
                 }
             }
+        }
+        // After the start of an instance or of this member, the first report may be missing.
+        for (var subscriber : host.presentSubscribers()) {
+            var id = new CacheReports.Id(subscriber.author(), ClientInstance.idOf(subscriber.client()));
+            namespaces.stream()
+                    .filter(subscriber::has)
+                    .forEach(name -> asking.missing.putIfAbsent(
+                            new Asked(id, name), ClientInstance.nameOf(subscriber.client())));
         }
         var question = new Question(
                 ThreadLocalRandom.current().nextLong(),

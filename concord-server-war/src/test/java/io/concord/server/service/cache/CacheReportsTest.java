@@ -8,6 +8,7 @@ import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.protocol.client.InstanceReport;
+import io.concord.core.state.Subscriber;
 import io.concord.server.service.cache.CacheReports.User;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,12 @@ class CacheReportsTest implements CacheReports.Host {
     @Override
     public long millis() {
         return now;
+    }
+
+    @Override
+    public List<Subscriber> presentSubscribers() {
+        return List.of(
+                new Subscriber(1, SHOP, report("web-1", 0, 0).instance().clientName(5), List.of(PRICES), 0, false));
     }
 
     @Override
@@ -95,8 +102,7 @@ class CacheReportsTest implements CacheReports.Host {
     }
 
     @Test
-    void only_the_asked_instance_can_answer() {
-        reports.accept(SHOP, report("web-1", 0, 0));
+    void a_subscriber_is_asked_before_its_first_report_and_no_other_subject_can_answer() {
         var asked = reports.questions().ask(Set.of(PRICES), "4711");
         long id = reports.questions().about(PRICES::equals).get(0).id();
 

@@ -29,7 +29,12 @@ public record ClientInstance(String id, String application, String host, long pi
 
     /** Returns whether a name is from {@link #clientName}. */
     public boolean owns(String clientName) {
-        return clientName.contains(ID_MARK + id + "/");
+        return id.equals(idOf(clientName));
+    }
+
+    /** Returns the id of the instance in a {@link #clientName}. */
+    public static String idOf(String clientName) {
+        return clientName.replaceFirst("(?s).*" + ID_MARK + "([^/]*)/\\w*", "$1");
     }
 
     /** Returns the name of a holder or subscriber without its ids. That of an older client stays whole. */
