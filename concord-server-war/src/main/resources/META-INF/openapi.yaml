@@ -1053,6 +1053,91 @@ paths:
         '429': { $ref: '#/components/responses/TooManyRequests' }
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/caches/entries:
+    get:
+      operationId: searchCaches
+      tags: [caches]
+      summary: Searches the keys and tags of all caches that the caller may read
+      x-concord-role: concord-reader
+      description: Waits up to seven seconds if it must ask the instances of a cache.
+      parameters:
+        - name: search
+          in: query
+          description: Text in the readable key or in a tag. Ignores case.
+          schema: { type: string }
+          example: '4711'
+        - name: namespace
+          in: query
+          description: Searches only this cache
+          schema: { type: string }
+          example: default
+        - name: tag
+          in: query
+          description: A tag that the entries must have
+          schema: { type: string }
+          example: 'customer:4711'
+        - name: limit
+          in: query
+          description: Maximum number of entries
+          schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+          example: 20
+        - name: local
+          in: query
+          description: Whether to ask the instances for their local values
+          schema: { type: boolean, default: true }
+          example: false
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200':
+          description: The matches, whole words first
+          headers:
+            Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/CachedEntries' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoNamespace' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+  /v1/caches/entry:
+    get:
+      operationId: showCachedEntry
+      tags: [caches]
+      summary: Shows a cached value by its fields, with secrets hidden
+      x-concord-role: concord-reader
+      description: Waits up to seven seconds if it must ask the instances of a cache.
+      parameters:
+        - name: namespace
+          in: query
+          required: true
+          description: The cache
+          schema: { type: string }
+          example: default
+        - name: key
+          in: query
+          required: true
+          description: The `storedKey` from a search
+          schema: { type: string }
+          example: 'l:4711'
+        - $ref: '#/components/parameters/timeout'
+      responses:
+        '200':
+          description: The entry with its value
+          headers:
+            Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/CachedEntry' }
+        '400': { $ref: '#/components/responses/BadKeyRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoEntryOrNamespace' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
   /v1/caches/reports:
     post:
       operationId: reportCaches
@@ -6289,6 +6374,43 @@ components:
       properties:
         rulesRevision: { $ref: '#/components/schemas/Count' }
         rules: { type: array, items: { $ref: '#/components/schemas/Rule' } }
+    CachedEntries:
+      type: object
+      description: The result of a search in caches
+      required: [entries, more, incomplete, unanswered]
+      properties:
+        entries: { type: array, items: { $ref: '#/components/schemas/CachedEntry' } }
+        more: { type: boolean, description: Whether further entries may match }
+        incomplete: { type: boolean, description: Whether the timeout ended the search }
+        unanswered: { type: array, items: { type: string }, description: Instances whose local values were not all searched }
+    CachedEntry:
+      type: object
+      description: An entry as people read it. The texts of `key`, `summary` and `value` can change between releases.
+      required: [namespace, key, storedKey, summary]
+      properties:
+        namespace: { type: string }
+        key: { type: string }
+        storedKey: { type: string }
+        summary: { type: string, description: The beginning of the value }
+        value: { $ref: '#/components/schemas/CachedValue' }
+        bytes: { type: integer, format: int64 }
+        tags: { type: array, items: { type: string } }
+        author: { type: string }
+        lastModified: { type: string, format: date-time }
+        expires: { type: string, format: date-time }
+        lease: { type: integer, format: int64 }
+        local: { type: boolean }
+        instances: { type: array, items: { type: string }, description: The instances that have this local value }
+    CachedValue:
+      type: object
+      description: A value or a part of it. It has `text`, `fields` or `hidden`.
+      properties:
+        name: { type: string }
+        type: { type: string }
+        text: { type: string }
+        fields: { type: array, items: { $ref: '#/components/schemas/CachedValue' } }
+        hidden: { type: boolean }
+        truncated: { type: boolean, description: Whether fields are left out }
     Caches:
       type: object
       additionalProperties: false

@@ -68,6 +68,9 @@ abstract class OpenApiContract {
             new Client(endpoint(), token(TokenGroup.WRITER))
                     .put("flags/new-checkout", "{\"variants\": {\"on\": true, \"off\": false}}");
         }
+        if (operation.id().equals("showCachedEntry")) {
+            new Client(endpoint(), token(TokenGroup.WRITER)).put("l:4711", "{\"percent\": 5}");
+        }
         var requests = OpenApiRequest.of(operation, links.to(operation));
         var answers = new OpenApiAnswers(operation);
 

@@ -6,6 +6,7 @@ import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.local.LocalEntries;
+import io.concord.jcache.local.LocalSearch;
 import io.concord.jcache.local.Subscription;
 import io.concord.jcache.management.Reporter;
 import io.concord.jcache.operation.Call;
@@ -34,6 +35,8 @@ final class ResultsFactory {
                     subscription(cache.open()),
                     settings.current(),
                     mode.onUnavailable() == OnUnavailable.STALE);
+            var activity = cache.open().wiring().statistics().activity();
+            activity.answerWith(new LocalSearch(values, activity)::answer);
             return new LocalResults(cache, entries, values, new ResultState(values, policy, manager.resends));
         }
         if (mode.isLocal()) {

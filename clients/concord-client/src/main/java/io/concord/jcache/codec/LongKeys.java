@@ -42,7 +42,7 @@ public final class LongKeys {
     }
 
     /** Returns whether a name contains a digest instead of the whole key. */
-    static boolean isDigest(Key name) {
+    public static boolean isDigest(Key name) {
         var text = name.text();
         if (text.startsWith(TAG)) {
             return true;

@@ -72,6 +72,11 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
             /** A transaction that began before a region was open could not fill it. */
             @Override
             public void sessionFactoryCreated(SessionFactory factory) {
+                sessions.getMappingMetamodel().forEachEntityDescriptor(entity -> {
+                    if (entity.getCacheAccessStrategy() instanceof EntityAccess access) {
+                        access.cache.nameProperties(entity.getEntityName(), List.of(entity.getPropertyNames()));
+                    }
+                });
                 awaitEach(region -> region.requests.open().whenComplete((open, failure) -> {
                     if (failure != null) {
                         region.policy.notStored(failure);

@@ -13,6 +13,7 @@ import io.concord.jcache.local.ResultParts;
 import io.concord.jcache.management.CacheActivity;
 import io.concord.jcache.operation.RowRequests;
 import io.concord.jcache.result.Scope;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -82,6 +83,13 @@ final class RegionCache {
 
     void countEviction(Object key) {
         activity.add(key == ALL ? Count.CLEARS : Count.REMOVED, 1);
+    }
+
+    /** Lets operators see the rows of an entity with the names of its properties. */
+    void nameProperties(String entity, List<String> names) {
+        var activity = parts.shared().background().wiring().statistics().activity();
+        activity.nameProperties(localLabel, entity, names);
+        activity.nameProperties(sharedLabel.get(), entity, names);
     }
 
     void beginChange(Object key) {

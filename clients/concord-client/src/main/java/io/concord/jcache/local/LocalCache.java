@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,10 @@ public final class LocalCache implements NearCacheStatistics {
 
     LocalMap.@Nullable Entry find(Object key, long nowNanos) {
         return values.get(key, nowNanos);
+    }
+
+    Stream<LocalMap.Entry> live(long nowNanos) {
+        return values.live(nowNanos);
     }
 
     /** Stores an entry, unless it was invalidated after its stamp. */

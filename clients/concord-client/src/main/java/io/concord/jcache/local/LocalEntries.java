@@ -94,7 +94,7 @@ public final class LocalEntries implements ResultStore {
         return entry.value();
     }
 
-    private Key name(LocalMap.Entry entry, Object storedKey) {
+    Key name(LocalMap.Entry entry, Object storedKey) {
         var name = entry.name();
         return name != null ? name : keys.name(storedKey).name();
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +85,10 @@ final class LocalMap {
             this.idleNanos = Math.min(idleNanos, NEVER_NANOS);
             this.expires = Math.min(ttlNanos, idleNanos) < NEVER_NANOS;
             this.usedNanos = nowNanos;
+        }
+
+        Object key() {
+            return key;
         }
 
         Object value() {
@@ -208,6 +213,11 @@ final class LocalMap {
                 expiries++;
             }
         }
+    }
+
+    /** Takes no lock, and counts no use. */
+    Stream<Entry> live(long nowNanos) {
+        return byKey.values().stream().filter(entry -> entry.isLive(nowNanos));
     }
 
     /** Includes expired entries that have not been freed yet. */

@@ -2,10 +2,13 @@ package io.concord.jcache.management;
 
 import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.core.protocol.readable.EntryQuery;
 import io.concord.jcache.api.RefusedException;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +30,7 @@ public final class CacheActivity {
 
     private final Map<Count, LongAdder> counted = new EnumMap<>(Count.class);
     private final Map<Count, LongSupplier> others = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> properties = new ConcurrentHashMap<>();
     private final LongAdder loadNanos = new LongAdder();
     private volatile @Nullable Problem problem;
     private volatile UnaryOperator<String> answerer = question -> "";
@@ -104,7 +108,17 @@ public final class CacheActivity {
     }
 
     String answer(String question) {
-        return answerer.apply(question);
+        var names = properties.get(question);
+        return names == null ? answerer.apply(question) : String.join("\n", names);
+    }
+
+    /** Records the property names of a Hibernate entity, because its cached rows have none. */
+    public void nameProperties(UUID label, String entity, List<String> names) {
+        properties.put(EntryQuery.forProperties(label, entity), names);
+    }
+
+    public List<String> properties(UUID label, String entity) {
+        return properties.getOrDefault(EntryQuery.forProperties(label, entity), List.of());
     }
 
     public CacheCounts totals() {

@@ -5,6 +5,7 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.WireGate;
 import io.concord.server.http.batch.BatchEndpoint;
 import io.concord.server.http.batch.ConnectionEndpoint;
+import io.concord.server.http.caches.SearchThread;
 import io.concord.server.http.console.ConsoleEndpoint;
 import io.concord.server.http.flags.FlagThread;
 import io.concord.server.http.requests.CountedRequests;
@@ -51,6 +52,7 @@ final class Container implements AutoCloseable {
 
     private final StandardServer server = new StandardServer();
     private final StreamThreads streams = new StreamThreads();
+    private final SearchThread searches = new SearchThread();
     private final FlagThread flags = new FlagThread();
     private final ConfigThread configuration = new ConfigThread();
     private final LoopbackConnector connector;
@@ -58,7 +60,7 @@ final class Container implements AutoCloseable {
 
     Container(Node node) {
         var meter = new CountedRequests(node.service(Traffic.class).orElseThrow());
-        var injector = new Injector(node, List.of(streams, flags, configuration, meter));
+        var injector = new Injector(node, List.of(streams, flags, searches, configuration, meter));
         connector = new LoopbackConnector(injector.get(NodeConfig.class).https());
         resources = Resources.deploy(injector);
         var context = new BareContext();
@@ -96,6 +98,7 @@ final class Container implements AutoCloseable {
         } finally {
             resources.stop();
             streams.stop();
+            searches.stop();
             flags.stop();
             configuration.stop();
         }

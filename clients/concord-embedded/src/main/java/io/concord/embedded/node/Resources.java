@@ -7,6 +7,8 @@ import io.concord.server.http.access.TokenKeyResource;
 import io.concord.server.http.access.TokenResource;
 import io.concord.server.http.admission.AdmissionFilter;
 import io.concord.server.http.caches.CacheResource;
+import io.concord.server.http.caches.CacheSearchResource;
+import io.concord.server.http.caches.CachedEntryResource;
 import io.concord.server.http.cluster.BackupResource;
 import io.concord.server.http.cluster.ClusterResource;
 import io.concord.server.http.cluster.RestoreResource;
@@ -64,6 +66,8 @@ final class Resources {
             RuleResource.class,
             TokenKeyResource.class,
             TokenResource.class,
+            CachedEntryResource.class,
+            CacheSearchResource.class,
             CacheResource.class,
             BackupResource.class,
             ClusterResource.class,

@@ -60,10 +60,19 @@ public final class InstanceQuestions {
 
     /** Asks the active instances that have local values of these caches, and waits seven seconds at most. Never fails. */
     public CompletionStage<Answers> ask(Set<Namespace> namespaces, String text) {
+        return ask(namespaces, text, false);
+    }
+
+    /** Also asks the instances with shared values. */
+    public CompletionStage<Answers> askAll(Set<Namespace> namespaces, String text) {
+        return ask(namespaces, text, true);
+    }
+
+    private CompletionStage<Answers> ask(Set<Namespace> namespaces, String text, boolean alsoShared) {
         var asking = new Open();
         for (var namespace : namespaces) {
             for (var user : users.apply(namespace)) {
-                if (user.isActive() && user.cache().isLocal()) {
+                if (user.isActive() && (alsoShared || user.cache().isLocal())) {
                     asking.missing.put(
                             new Asked(
                                     new CacheReports.Id(

@@ -65,6 +65,9 @@ public final class QueryParameters {
     /** The text that the key or the value of a listed entry contains, ignoring case. */
     public static final String SEARCH = "search";
 
+    /** Whether a search in caches includes the local values of instances. */
+    public static final String LOCAL = "local";
+
     /** {@code true}: returns the numbers of a list without its entries. */
     public static final String COUNT_ONLY = "count-only";
 
