@@ -51,13 +51,16 @@ class DeadSubscriberTest {
 
         shell.concord("doctor");
         assertThat(shell.out.toString()).containsIgnoringWhitespaces("local caches of the client 'shop'");
+        shell.json("POST", "/v1/caches/reports", """
+                {"id":"1f","application":"shop","number":1,"caches":[{"namespace":"prices","mode":"local","counts":{},"closed":true}]}""");
+        assertThat(shell.read("/v1/caches?namespace=prices")).containsPattern("\"state\":\"closed\".*\"delays\":[1-9]");
     }
 
     private void subscribe() {
         var join = new BatchOperation.Write(
                 new RequestId(UUID.randomUUID().toString()),
                 BatchOperation.Write.FIRST_UNKNOWN,
-                new Subscribe(Subscribe.JOIN, "shop", List.of(new Namespace("prices"))));
+                new Subscribe(Subscribe.JOIN, "shop #1f/5", List.of(new Namespace("prices"))));
         var request = HttpRequest.newBuilder(URI.create(shell.store().endpoint() + "/v1/batch"))
                 .header("Authorization", "Bearer " + shell.store().token())
                 .header("Content-Type", BatchCodec.MEDIA_TYPE)

@@ -2,6 +2,7 @@ package io.concord.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.api.TokenSupplier;
 import io.concord.spring.ConcordCacheManager;
@@ -57,6 +58,15 @@ class ConnectionTest {
         Applications.withoutCaching()
                 .withPropertyValues("concord.client." + name + "=" + value)
                 .run(context -> assertThat(settings(context)).containsOnly(entryOf("concord.client." + name, value)));
+    }
+
+    @Test
+    void caches_report_under_the_name_of_the_application() {
+        Applications.withoutCaching()
+                .withPropertyValues("spring.application.name=shop")
+                .run(context -> assertThat(
+                                context.getBean(ClientConnection.class).ofJCache())
+                        .containsEntry(ConcordCaches.APPLICATION, "shop"));
     }
 
     @Test
