@@ -6,6 +6,7 @@ import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Lifetime;
 import io.concord.core.model.TextMatcher;
+import io.concord.core.model.Value;
 import io.concord.core.protocol.readable.Excerpt;
 import io.concord.core.protocol.readable.ReadableKey;
 import io.concord.core.protocol.readable.ReadableValue;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Members read the forms that the codecs write. */
@@ -56,6 +58,26 @@ class ReadableFormsTest {
 
         assertThat(ReadableKey.of(entry).contains(new TextMatcher("\", 4711]"))).isTrue();
         assertThat(shown(ReadableValue.of(value))).isEqualTo("1.5");
+    }
+
+    @Test
+    void damaged_forms_still_give_text() {
+        var order = new Order();
+        order.parts.addAll(List.of(order, new Line(BigDecimal.TEN, Optional.empty())));
+        var plain = new Codecs(codecs.loader(), codecs.settings());
+        var samples = List.of(
+                plain.values(Object.class).encode(order),
+                codecs.values(Object.class).encode(order));
+        long seed = Long.getLong("random.seed", 1);
+        var random = new Random(seed);
+        for (int i = 0; i < 2_000; i++) {
+            var bytes = samples.get(i % 2).toByteArray();
+            bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+
+            var text = shown(ReadableValue.of(Value.of(bytes, TaggedValueCodec.CONTENT_TYPE)));
+
+            assertThat(Texts.isWellFormed(text)).as("seed %d", seed).isTrue();
+        }
     }
 
     private static String shown(Structure value) {

@@ -82,7 +82,7 @@ public final class Excerpt {
     }
 
     private static boolean isText(Structure value) {
-        return value.kind() == Kind.STRING || value.type().equals(SerialReader.BYTES);
+        return value.kind() == Kind.STRING || value.type().equals(ReadableValue.BYTES);
     }
 
     private static boolean isSecret(String name) {

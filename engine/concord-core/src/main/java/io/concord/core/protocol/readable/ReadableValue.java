@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the structure of a stored value: the client's formats, JSON or text. The result has secrets, so show only its {@link Excerpt}. */
 public final class ReadableValue {
+    static final String BYTES = "byte[]";
+
+    private static final int SHOWN_BYTES_MAX = 64;
     private static final String TAGGED = "application/vnd.concord.value";
     private static final int EXPANDED_BYTES_MAX = 8 * 1024 * 1024;
     private static final int JSON_PARTS_MAX = 100_000;
@@ -68,8 +72,14 @@ public final class ReadableValue {
         return new Content(isTagged && bytes.get(bytes.position()) == '%' ? expanded(rest(bytes)) : bytes, isTagged);
     }
 
+    /** Shows a few bytes in hexadecimal, and many by their number. */
     public static Structure ofBytes(ByteBuffer bytes) {
-        return SerialReader.bytes(bytes);
+        if (bytes.remaining() > SHOWN_BYTES_MAX) {
+            return Structure.literal(BYTES, "(" + bytes.remaining() + " bytes)");
+        }
+        var all = new byte[bytes.remaining()];
+        bytes.get(all);
+        return Structure.literal(BYTES, "0x" + HexFormat.of().formatHex(all));
     }
 
     /** Returns the members of JSON, and any other text as it is. */

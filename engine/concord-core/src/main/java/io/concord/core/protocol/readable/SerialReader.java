@@ -23,7 +23,6 @@ import io.concord.core.protocol.readable.Structure.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringTokenizer;
@@ -36,14 +35,11 @@ import org.jspecify.annotations.Nullable;
  * it has read. A malformed stream throws a {@link RuntimeException}.
  */
 final class SerialReader {
-    static final String BYTES = "byte[]";
-
     private static final String FIELDS_MARK = "io.concord.jcache.codec.FieldsMark";
     private static final int DEPTH_MAX = 100;
     private static final int STEPS_MAX = 200_000;
     private static final int CHARS_PER_STEP = 64;
     private static final int NAME_CHARS_MAX = 300;
-    private static final int SHOWN_BYTES_MAX = 64;
 
     private final ByteBuffer in;
     private final List<Object> handles = new ArrayList<>();
@@ -241,7 +237,7 @@ final class SerialReader {
     private Structure array(char code, int depth) {
         int length = in.getInt();
         if (code == 'B') {
-            return bytes(take(in, length));
+            return ReadableValue.ofBytes(take(in, length));
         }
         var elements = new ArrayList<Structure>();
         while (elements.size() < length && stepsLeft > 0) {
@@ -283,16 +279,6 @@ final class SerialReader {
             text.append((char) (first < 0xe0 ? unit : (unit << 6) | (bytes.get() & 0x3f)));
         }
         return text.toString();
-    }
-
-    /** Shows a few bytes in hexadecimal, and many by their number. */
-    static Structure bytes(ByteBuffer bytes) {
-        if (bytes.remaining() > SHOWN_BYTES_MAX) {
-            return Structure.literal(BYTES, "(" + bytes.remaining() + " bytes)");
-        }
-        var all = new byte[bytes.remaining()];
-        bytes.get(all);
-        return Structure.literal(BYTES, "0x" + HexFormat.of().formatHex(all));
     }
 
     static ByteBuffer take(ByteBuffer from, int length) {
