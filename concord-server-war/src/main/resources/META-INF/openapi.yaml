@@ -515,6 +515,95 @@ paths:
         '500': { $ref: '#/components/responses/Internal' }
         '503': { $ref: '#/components/responses/Unavailable' }
         '504': { $ref: '#/components/responses/Timeout' }
+  /v1/caches/evict:
+    post:
+      operationId: evictCached
+      tags: [caches]
+      summary: Evicts a key, a tag or a whole cache, also from the memory of instances
+      x-concord-role: concord-writer
+      x-concord-one-of: [tag, key, stored-key, all]
+      description: Give exactly one of `key`, `stored-key`, `tag` and `all`. Only `tag` works without `namespace`. Plain entries stay.
+      parameters:
+        - $ref: '#/components/parameters/cacheToEvict'
+        - $ref: '#/components/parameters/typedKey'
+        - $ref: '#/components/parameters/storedKeyToEvict'
+        - $ref: '#/components/parameters/tagToEvict'
+        - $ref: '#/components/parameters/evictAll'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
+        - $ref: '#/components/parameters/fence'
+      responses:
+        '200': { $ref: '#/components/responses/Evicted' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '412': { $ref: '#/components/responses/LockLost' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+  /v1/caches/max-age:
+    put:
+      operationId: setMaxAge
+      tags: [caches]
+      summary: Limits the age of cached values
+      x-concord-role: concord-writer
+      description: The limit overrides a longer time to live, also for existing and local values.
+      parameters:
+        - $ref: '#/components/parameters/cacheToLimit'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/MaxAgeRequest' }
+            example: { maxAge: 5m }
+      responses:
+        '200': { $ref: '#/components/responses/MaxAge' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '413': { $ref: '#/components/responses/TooLarge' }
+        '415': { $ref: '#/components/responses/UnsupportedMediaType' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
+    delete:
+      operationId: removeMaxAge
+      tags: [caches]
+      summary: Removes the maximum age of a cache
+      x-concord-role: concord-writer
+      description: Existing values keep their shortened time to live.
+      parameters:
+        - $ref: '#/components/parameters/cacheToLimit'
+        - $ref: '#/components/parameters/timeout'
+        - $ref: '#/components/parameters/idempotencyKey'
+        - $ref: '#/components/parameters/deadline'
+        - $ref: '#/components/parameters/reason'
+      responses:
+        '200': { $ref: '#/components/responses/MaxAge' }
+        '400': { $ref: '#/components/responses/BadRequest' }
+        '401': { $ref: '#/components/responses/Unauthorized' }
+        '403': { $ref: '#/components/responses/Forbidden' }
+        '404': { $ref: '#/components/responses/NoNamespace' }
+        '409': { $ref: '#/components/responses/UpgradeUnfinished' }
+        '422': { $ref: '#/components/responses/RequestIdReused' }
+        '429': { $ref: '#/components/responses/TooManyRequests' }
+        '500': { $ref: '#/components/responses/Internal' }
+        '503': { $ref: '#/components/responses/Unavailable' }
+        '504': { $ref: '#/components/responses/Timeout' }
   /v1/namespaces:
     get:
       operationId: listNamespaces
@@ -2900,6 +2989,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/withHistory'
+        - $ref: '#/components/parameters/withMaxAge'
         - $ref: '#/components/parameters/withEviction'
       responses:
         '200': { $ref: '#/components/responses/Backup' }
@@ -3484,6 +3574,49 @@ components:
       name: overwrite
       in: query
       description: Replaces entries that have other contents. Otherwise the answer is 412 if there is one.
+      schema: { type: boolean, default: false }
+      example: true
+    cacheToEvict:
+      name: namespace
+      in: query
+      description: The name of the cache
+      schema: { type: string }
+      example: default
+    cacheToLimit:
+      name: namespace
+      in: query
+      required: true
+      description: The name of the cache
+      schema: { type: string }
+      example: default
+    typedKey:
+      name: key
+      in: query
+      description: The key as a person types it. With local values, give a `timeout` of 15s, so that the instances can look for it.
+      schema: { type: string }
+      example: '(4711, EUR)'
+    storedKeyToEvict:
+      name: stored-key
+      in: query
+      description: The `storedKey` from a search
+      schema: { type: string }
+      example: 'l:4711'
+    tagToEvict:
+      name: tag
+      in: query
+      description: Evicts the values with this tag
+      schema: { type: string }
+      example: 'customer:4711'
+    evictAll:
+      name: all
+      in: query
+      description: Evicts all values of the cache
+      schema: { type: boolean, default: false }
+      example: true
+    withMaxAge:
+      name: max-age
+      in: query
+      description: Adds the maximum ages of caches, and all that `eviction` adds. Earlier releases cannot read a backup that has a maximum age.
       schema: { type: boolean, default: false }
       example: true
     withEviction:
@@ -4522,6 +4655,26 @@ components:
       content:
         application/json:
           schema: { $ref: '#/components/schemas/NamespaceDestroyed' }
+    Evicted:
+      description: The values are evicted
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/Evicted' }
+    MaxAge:
+      description: The setting is in force
+      headers:
+        Cache-Control: { $ref: '#/components/headers/Cache-Control' }
+        Concord-Revision: { $ref: '#/components/headers/Concord-Revision' }
+        Concord-Replayed: { $ref: '#/components/headers/Concord-Replayed' }
+        Idempotency-Key: { $ref: '#/components/headers/Idempotency-Key' }
+      content:
+        application/json:
+          schema: { $ref: '#/components/schemas/MaxAge' }
     RangeDeleted:
       description: The entries are deleted
       headers:
@@ -6100,6 +6253,44 @@ components:
       type: integer
       format: int64
       minimum: 1
+    Evicted:
+      type: object
+      additionalProperties: false
+      required: [revision, deleted, localInstances, widened]
+      properties:
+        revision: { $ref: '#/components/schemas/Count' }
+        deleted: { type: integer, format: int64, description: Entries in the cluster }
+        localInstances: { type: integer, format: int64, description: Instances with local values }
+        widened: { type: boolean, description: Whether the instances dropped all local values of the cache instead of one key }
+        spared: { type: integer, format: int64, description: The plain entries of the namespace. Absent for 0. }
+    MaxAgeRequest:
+      type: object
+      additionalProperties: false
+      required: [maxAge]
+      properties:
+        maxAge: { type: string, description: A time such as `5m` }
+    MaxAge:
+      type: object
+      additionalProperties: false
+      required: [namespace, revision, deleted]
+      properties:
+        namespace: { type: string }
+        maxAge: { type: string }
+        revision: { $ref: '#/components/schemas/Count' }
+        deleted: { type: integer, format: int64, description: Entries that expired at once }
+        spared: { type: integer, format: int64, description: The plain entries of the namespace. Absent for 0. }
+    CacheRemoval:
+      type: object
+      additionalProperties: false
+      required: [time, kind, by, count, entries]
+      properties:
+        time: { type: string, format: date-time }
+        kind: { type: string, enum: [key, tag, clear] }
+        by: { type: string }
+        count: { type: integer, format: int64, description: Evictions in this row }
+        entries: { type: integer, format: int64, description: Deleted entries in the cluster }
+        tag: { type: string }
+        reason: { type: string }
     RangeDeleted:
       type: object
       additionalProperties: false
@@ -6440,6 +6631,11 @@ components:
           description: One for each of the last 60 minutes, the oldest first; null without calls
           type: array
           items: { type: [number, "null"] }
+        maxAge: { type: string, description: The operator's limit for the age of values }
+        removals:
+          type: array
+          description: Only with `namespace`. Newest first.
+          items: { $ref: '#/components/schemas/CacheRemoval' }
         fellAt: { type: string, format: date-time, description: Since when the hit rate is 20 points lower than before }
         delays: { type: integer, format: int64, description: How often its instances delayed writers in the last ten minutes }
         minutes: { type: array, items: { $ref: '#/components/schemas/CacheCounts' } }

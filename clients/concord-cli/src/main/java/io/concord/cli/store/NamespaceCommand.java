@@ -15,6 +15,7 @@ import io.concord.transport.Request;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,6 +65,26 @@ public final class NamespaceCommand extends CommandGroup {
             return NamespaceOption.fitsPath(name)
                     ? Request.post(path() + "/clear")
                     : Request.delete(NamespaceOption.inQuery(Routes.KV, name)).with(QueryParameters.PREFIX, "");
+        }
+
+        /** An older server has no list of caches, and a writer may be unable to read it. The change is made, so that is no failure. */
+        void warnIfIgnored(NamespaceSettingsOptions settings) {
+            try {
+                if (settings.setsDefaultTtl()
+                        && caches(Routes.CACHES)
+                                .anyMatch(cache -> cache.getString("namespace").equals(name))) {
+                    caches(NamespaceOption.inQuery(Routes.CACHES, name))
+                            .findFirst()
+                            .flatMap(DefaultTtlWarning::of)
+                            .ifPresent(terminal()::warn);
+                }
+            } catch (CommandFailure e) {
+                terminal().warn("--default-ttl has no effect where an application sets its own time to live");
+            }
+        }
+
+        private Stream<JsonObject> caches(String target) {
+            return JsonValues.objects(send(Request.get(target)).json(), "caches").stream();
         }
 
         /** Shows the answer, with words about the namespace. */
@@ -148,6 +169,9 @@ public final class NamespaceCommand extends CommandGroup {
             var request = Request.put(path());
             request = body.isEmpty() ? request : request.json(body);
             var answer = send(mustBeNew ? request.ifAbsent() : request);
+            if (answer.status() != CREATED) {
+                warnIfIgnored(settings);
+            }
             var existing = body.isEmpty() ? "already exists" : "already existed; its limits were changed";
             return showThat(answer, space -> answer.status() == CREATED ? "was created" : existing);
         }
@@ -167,7 +191,9 @@ public final class NamespaceCommand extends CommandGroup {
                 throw usage("give --default-ttl, --max-entries, --max-bytes or --evictable");
             }
             var body = settings.over(operatorSettings());
-            return showThat(send(Request.put(path()).json(body.toString())), space -> "was updated");
+            var answer = send(Request.put(path()).json(body.toString()));
+            warnIfIgnored(settings);
+            return showThat(answer, space -> "was updated");
         }
     }
 

@@ -43,6 +43,10 @@ final class NamespaceSettingsOptions {
                     "Whether it evicts entries to make room: true, false, or unset to let the application decide.")
     private @Nullable Choice evictable;
 
+    boolean setsDefaultTtl() {
+        return defaultTtl != null && !defaultTtl.equals("never");
+    }
+
     /** Returns the request body for the given options alone. */
     JsonObject json() {
         return over(JsonValue.EMPTY_JSON_OBJECT);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The settings for eviction in backups. {@code UpgradeIT} restores them into a release without eviction. */
 class BackupEvictionTest {
     private static final String PAGES = "/v1/namespaces/pages";
+    private static final String MAX_AGE = "/v1/caches/max-age?namespace=pages";
     private static final int VERSION_AT = 8;
 
     @TempDir
@@ -70,6 +71,27 @@ class BackupEvictionTest {
         assertThat(shell.err.toString()).contains("the settings for eviction were left out");
         assertThat(shell.read(PAGES + "/kv/home")).isEqualTo("welcome");
         assertThat(isEvictable()).isFalse();
+    }
+
+    @Test
+    void a_maximum_age_is_restored_and_earlier_command_lines_get_a_file_without_it() {
+        shell.json("PUT", PAGES, "{}");
+        shell.json("PUT", MAX_AGE, "{\"maxAge\":\"1h\"}");
+        backUpCache();
+        assertThat(List.of(version("?eviction=true"), version("?max-age=true"))).containsExactly(4, 5);
+        shell.json("DELETE", MAX_AGE, "");
+
+        shell.given("backup restore " + file() + " --force");
+        assertThat(shell.read("/v1/caches")).contains("\"maxAge\":\"PT1H\"");
+
+        shell.tap().before(request -> {
+            if (request.line().startsWith("GET /v1/cluster/status")) {
+                request.fail(200, "{\"formatLevel\":3}");
+            }
+        });
+        assertThat(shell.run("backup", "restore", file(), "--force")).isZero();
+        assertThat(shell.err.toString()).contains("the maximum ages of caches were left out");
+        assertThat(shell.read("/v1/caches")).contains("pages").doesNotContain("maxAge");
     }
 
     private void backUpCache() {

@@ -24,6 +24,25 @@ class NamespaceCommandTest {
     }
 
     @Test
+    void a_default_time_to_live_says_where_it_has_no_effect() {
+        shell.given("namespace create data", "namespace create rates --evictable true");
+        namespace("update data --default-ttl 5s");
+        assertThat(shell.err.toString()).isEmpty();
+
+        namespace("update rates --default-ttl 5s");
+        assertThat(shell.err.toString()).contains("no effect where an application sets a time to live");
+
+        shell.json("POST", "/v1/caches/reports", """
+    {"id":"1fc1d71416dcc798","application":"shop","number":1,"caches":[{"namespace":"rates","mode":"shared","counts":{},
+     "settings":[{"name":"time-to-live","value":"1h","origin":"application"}]}]}""");
+        namespace("update rates --default-ttl 5s");
+        assertThat(shell.err.toString()).contains("application 'shop' has time-to-live=1h", "concord cache max-age");
+
+        shell.json("PUT", "/v1/caches/max-age?namespace=rates", "{\"maxAge\":\"5s\"}");
+        assertThat(shell.read("/v1/caches?namespace=rates")).contains("\"overriddenBy\":\"max-age\"");
+    }
+
+    @Test
     void the_result_is_printed_in_words() {
         namespace("create shop");
         namespace("create shop");
@@ -46,6 +65,7 @@ class NamespaceCommandTest {
                         "PUT /v1/namespaces/shop",
                         "PUT /v1/namespaces/shop",
                         "PUT /v1/namespaces/shop",
+                        "GET /v1/caches",
                         "POST /v1/namespaces/shop/clear");
     }
 

@@ -8,6 +8,7 @@ import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.management.CacheActivity;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongUnaryOperator;
@@ -134,10 +135,12 @@ public final class LocalCache implements NearCacheStatistics {
         if (answer.stamp() <= rawSeen || own.isClosed()) {
             return;
         }
-        if (own.all() > rawSeen) {
-            allInvalidated = convert.applyAsLong(own.all());
+        long all = answer.active() ? own.all() : Math.max(own.all(), maxAgeStamp(own));
+        if (all > rawSeen) {
+            allInvalidated = convert.applyAsLong(all);
             values.invalidateAll(allInvalidated);
         }
+        values.limitAge(TimeUnit.MILLISECONDS.toNanos(own.maxAgeMillis()));
         long newest = 0;
         for (var slot : own.slots()) {
             invalidate(slot.fingerprint(), slot.stamp(), convert);
@@ -146,6 +149,15 @@ public final class LocalCache implements NearCacheStatistics {
         invalidate(ANY_KEY, newest, convert);
         applyTags(answer.tags(), convert);
         rawSeen = answer.stamp();
+    }
+
+    /** A client without a subscription may have missed a maximum age that is lifted by now. So its older values must go. */
+    private static long maxAgeStamp(Invalidated own) {
+        return own.slots().stream()
+                .filter(slot -> slot.fingerprint() == Invalidated.MAX_AGE_SET)
+                .mapToLong(Invalidated.Slot::stamp)
+                .max()
+                .orElse(0);
     }
 
     /** Applies evictions of tags in all caches. They can be from the answer for another cache, whose loads read this one. */

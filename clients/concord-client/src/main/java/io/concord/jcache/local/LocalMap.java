@@ -39,6 +39,7 @@ final class LocalMap {
     private long evictions;
     private long expiries;
     private long newestStamp = Long.MIN_VALUE;
+    private long maxAgeNanos = NEVER_NANOS;
 
     /** A value. It can be stored once. */
     static final class Entry extends EvictionOrder.Item {
@@ -47,9 +48,9 @@ final class LocalMap {
         private final @Nullable Key name;
         private final int[] fingerprints;
         private final long stamp;
-        private final long endNanos;
+        private final long storedNanos;
         private final long idleNanos;
-        private final boolean expires;
+        private volatile long ttlNanos;
         private volatile long usedNanos;
         /** Hides the entry even if another thread changed its key during the put, so that the hash map cannot find it. */
         private volatile boolean removed;
@@ -81,9 +82,9 @@ final class LocalMap {
             this.name = name;
             this.fingerprints = fingerprints;
             this.stamp = stamp;
-            this.endNanos = nowNanos + Math.min(ttlNanos, NEVER_NANOS);
+            this.storedNanos = nowNanos;
+            this.ttlNanos = Math.min(ttlNanos, NEVER_NANOS);
             this.idleNanos = Math.min(idleNanos, NEVER_NANOS);
-            this.expires = Math.min(ttlNanos, idleNanos) < NEVER_NANOS;
             this.usedNanos = nowNanos;
         }
 
@@ -108,11 +109,15 @@ final class LocalMap {
         }
 
         private long leftNanos(long nowNanos) {
-            return Math.min(endNanos - nowNanos, usedNanos - nowNanos + idleNanos);
+            return Math.min(storedNanos - nowNanos + ttlNanos, usedNanos - nowNanos + idleNanos);
         }
 
         private boolean isLive(long nowNanos) {
-            return !removed && (!expires || leftNanos(nowNanos) > 0);
+            return !removed && leftNanos(nowNanos) > 0;
+        }
+
+        private boolean expires() {
+            return Math.min(ttlNanos, idleNanos) < NEVER_NANOS;
         }
     }
 
@@ -159,6 +164,7 @@ final class LocalMap {
                 || !allowed.test(old != null && old.isLive(nowNanos) ? old : null)) {
             return false;
         }
+        entry.ttlNanos = Math.min(entry.ttlNanos, maxAgeNanos);
         var replaced = byKey.put(entry.key, entry);
         if (replaced != null) {
             // The hash map keeps the first of two equal keys.
@@ -199,6 +205,21 @@ final class LocalMap {
         order.clear();
         size = 0;
         newestStamp = Long.MIN_VALUE;
+    }
+
+    /** Shortens the time to live of present and future entries. 0 lifts the limit for future ones. */
+    synchronized void limitAge(long nanos) {
+        long before = maxAgeNanos;
+        maxAgeNanos = nanos == 0 ? NEVER_NANOS : nanos;
+        if (maxAgeNanos < before) {
+            for (var entry : byKey.values()) {
+                if (!entry.removed && maxAgeNanos < entry.ttlNanos) {
+                    byExpiry.remove(entry);
+                    entry.ttlNanos = maxAgeNanos;
+                    schedule(entry, entry.storedNanos);
+                }
+            }
+        }
     }
 
     /** Frees expired values. Looks at no more than {@code limit} entries, because writes wait meanwhile. */
@@ -265,7 +286,7 @@ final class LocalMap {
                 return all;
             });
         }
-        if (entry.expires) {
+        if (entry.expires()) {
             schedule(entry, nowNanos);
         }
     }
@@ -286,7 +307,7 @@ final class LocalMap {
                 byFingerprint.remove(fingerprint);
             }
         }
-        if (entry.expires) {
+        if (entry.expires()) {
             byExpiry.remove(entry);
         }
     }

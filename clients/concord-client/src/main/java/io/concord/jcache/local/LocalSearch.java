@@ -13,6 +13,7 @@ import io.concord.jcache.codec.Labelled;
 import io.concord.jcache.codec.LiveObjects;
 import io.concord.jcache.codec.LongKeys;
 import io.concord.jcache.management.CacheActivity;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,24 @@ public record LocalSearch(LocalEntries entries, CacheActivity activity) {
 
     /** Blocks for two seconds at most. */
     public String answer(String question) {
+        if (question.startsWith(EntryQuery.TYPED_KEY)) {
+            return typedAs(question.substring(EntryQuery.TYPED_KEY.length())).encoded();
+        }
         return EntryQuery.decode(question).map(query -> search(query).encoded()).orElse("");
+    }
+
+    private LocalMatches typedAs(String typed) {
+        var rows = new ArrayList<LocalMatches.Row>();
+        long since = entries.nanoTime();
+        var each = entries.cache.live(since).iterator();
+        while (each.hasNext() && entries.nanoTime() - since < PATIENCE_NANOS) {
+            var entry = each.next();
+            var name = name(entry);
+            if (name.equals(typed) || key(entry, name).isTypedAs(typed)) {
+                rows.add(new LocalMatches.Row(name, "", "", Structure.OMITTED));
+            }
+        }
+        return new LocalMatches(rows, false, each.hasNext());
     }
 
     private LocalMatches search(EntryQuery query) {

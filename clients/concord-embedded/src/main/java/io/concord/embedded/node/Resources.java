@@ -9,6 +9,8 @@ import io.concord.server.http.admission.AdmissionFilter;
 import io.concord.server.http.caches.CacheResource;
 import io.concord.server.http.caches.CacheSearchResource;
 import io.concord.server.http.caches.CachedEntryResource;
+import io.concord.server.http.caches.EvictionResource;
+import io.concord.server.http.caches.MaxAgeResource;
 import io.concord.server.http.cluster.BackupResource;
 import io.concord.server.http.cluster.ClusterResource;
 import io.concord.server.http.cluster.RestoreResource;
@@ -69,6 +71,8 @@ final class Resources {
             CachedEntryResource.class,
             CacheSearchResource.class,
             CacheResource.class,
+            EvictionResource.class,
+            MaxAgeResource.class,
             BackupResource.class,
             ClusterResource.class,
             RestoreResource.class,

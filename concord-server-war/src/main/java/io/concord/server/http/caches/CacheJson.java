@@ -11,15 +11,18 @@ import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
+import io.concord.server.service.cache.CacheRemovals;
 import io.concord.server.service.cache.CacheReports;
 import io.concord.server.service.cache.CacheReports.User;
 import io.concord.server.service.cache.CacheTrend;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The caches as JSON, at one moment. */
@@ -62,7 +65,7 @@ final class CacheJson {
         return overview(summary, reports.users(summary.namespace()), reports.trend(summary.namespace(), nowMillis));
     }
 
-    JsonObjectBuilder detailed(NamespaceSummary summary) {
+    JsonObjectBuilder detailed(NamespaceSummary summary, CacheRemovals removals) {
         var users = reports.users(summary.namespace());
         var trend = reports.trend(summary.namespace(), nowMillis);
         var minutes = JSON.createArrayBuilder();
@@ -77,7 +80,26 @@ final class CacheJson {
         return overview(summary, users, trend)
                 .add("minutes", minutes)
                 .add("settings", CacheSettingsJson.of(summary, users))
-                .add("instances", instances);
+                .add("instances", instances)
+                .add("removals", removals(summary.namespace(), removals));
+    }
+
+    private JsonArrayBuilder removals(Namespace namespace, CacheRemovals removals) {
+        var rows = JSON.createArrayBuilder();
+        for (var row : removals.of(
+                namespace, !LocalInstances.of(namespace, view, reports).ids().isEmpty())) {
+            var json = JSON.createObjectBuilder()
+                    .add("time", time(row.millis()))
+                    .add("kind", row.kind().name().toLowerCase(Locale.ROOT))
+                    .add("by", row.by())
+                    .add("count", row.count())
+                    .add("entries", row.entries());
+            if (!row.tag().isEmpty()) {
+                json.add("tag", row.tag());
+            }
+            rows.add(row.reason().isEmpty() ? json : json.add("reason", row.reason()));
+        }
+        return rows;
     }
 
     private JsonObjectBuilder overview(NamespaceSummary summary, List<User> users, CacheTrend trend) {
@@ -112,6 +134,11 @@ final class CacheJson {
                         "delays",
                         users.stream().mapToLong(this::delaysOf).sum()
                                 + delays.stream().filter(others::contains).count());
+        if (summary.eviction().maxAgeMillis() != 0) {
+            cache.add(
+                    MaxAgeResource.MAX_AGE,
+                    Duration.ofMillis(summary.eviction().maxAgeMillis()).toString());
+        }
         trend.fellAt().ifPresent(minute -> cache.add("fellAt", minute(minute)));
         return cache;
     }

@@ -57,9 +57,11 @@ public class CacheResource extends StoreResource {
         var json = new CacheJson(view, reports);
         var caches = JSON.createArrayBuilder();
         if (one.isPresent()) {
-            caches.add(json.detailed(view.namespace(one.get())
-                    .orElseThrow(() -> new RequestFailure(
-                            ErrorCode.NAMESPACE_NOT_FOUND, "there is no cache '" + one.get() + "'"))));
+            caches.add(json.detailed(
+                    view.namespace(one.get())
+                            .orElseThrow(() -> new RequestFailure(
+                                    ErrorCode.NAMESPACE_NOT_FOUND, "there is no cache '" + one.get() + "'")),
+                    store.cacheUse().removals()));
         } else {
             view.namespaces().stream()
                     .filter(summary -> reports.isCache(view, summary)

@@ -8,6 +8,7 @@ import io.concord.core.protocol.client.InstanceReport.Setting;
 import io.concord.core.state.NamespaceSummary;
 import io.concord.server.service.cache.CacheReports.User;
 import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.TreeSet;
 /** The settings of one cache with their origins: first those that its instances report, then those in the cluster. */
 final class CacheSettingsJson {
     private static final String OPERATOR = "operator";
+    private static final Set<String> TIMES = Set.of("time-to-live", "default-ttl");
 
     private CacheSettingsJson() {}
 
@@ -33,19 +35,39 @@ final class CacheSettingsJson {
             }
         }
         var rows = JSON.createArrayBuilder();
-        applications.forEach((setting, names) -> rows.add(row(setting.name(), setting.value(), setting.origin())
-                .add("applications", JSON.createArrayBuilder(names))));
+        long maxAge = summary.eviction().maxAgeMillis();
+        if (maxAge != 0) {
+            rows.add(row("max-age", Durations.compact(Duration.ofMillis(maxAge)), OPERATOR));
+        }
+        applications.forEach((setting, names) -> rows.add(limited(
+                row(setting.name(), setting.value(), setting.origin())
+                        .add("applications", JSON.createArrayBuilder(names))
+                        .build(),
+                maxAge)));
         boolean onlyLocal = !active.isEmpty()
                 && active.stream().allMatch(user -> user.cache().isLocal());
         for (var row : inCluster(summary, active)) {
             var built = row.build();
             if (!onlyLocal) {
-                rows.add(built);
+                rows.add(limited(built, maxAge));
             } else if (built.getString("origin").equals(OPERATOR)) {
                 rows.add(JSON.createObjectBuilder(built).add("overriddenBy", "values"));
             }
         }
         return rows;
+    }
+
+    /** Marks a time that exceeds the maximum age. */
+    private static JsonObject limited(JsonObject row, long maxAgeMillis) {
+        var value = row.getString("value").split(" ", 2)[0];
+        boolean isLonger = maxAgeMillis != 0
+                && TIMES.contains(row.getString("name"))
+                && Durations.parse(value)
+                        .map(time -> time.compareTo(Duration.ofMillis(maxAgeMillis)) > 0)
+                        .orElse(value.equals("none"));
+        return isLonger
+                ? JSON.createObjectBuilder(row).add("overriddenBy", "max-age").build()
+                : row;
     }
 
     /** These settings do not apply to local values. */

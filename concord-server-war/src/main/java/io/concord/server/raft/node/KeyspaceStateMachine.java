@@ -1,7 +1,9 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.command.Command;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatLevel;
+import io.concord.core.state.Applied;
 import io.concord.core.state.Commit;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     private final HeapGuard heap;
     private final Replies replies;
     private Consumer<Commit> committed = commit -> {};
+    private BiConsumer<Command, Applied> decided = (command, applied) -> {};
     private long timeMillis;
     private int formatLevel = FormatLevel.FIRST;
 
@@ -58,7 +62,9 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     public byte @Nullable [] apply(byte[] data, int offset, int length, boolean answers) {
         var start = System.nanoTime();
         var command = length == data.length ? data : Arrays.copyOfRange(data, offset, offset + length);
-        var applied = keyspace.apply(timeMillis, formats.decoder().apply(command));
+        var decoded = formats.decoder().apply(command);
+        var applied = keyspace.apply(timeMillis, decoded);
+        decided.accept(decoded, applied);
         applied.commits().forEach(committed);
         applyNanos.accept(System.nanoTime() - start);
         heap.loaded(length);
@@ -68,6 +74,11 @@ final class KeyspaceStateMachine implements TimedStateMachine {
     /** Sets the receiver of all commits, before the first command. It must be quick. */
     void onCommit(Consumer<Commit> receiver) {
         committed = receiver;
+    }
+
+    /** Like {@link #onCommit}, for all commands with their results. */
+    void onCommand(BiConsumer<Command, Applied> receiver) {
+        decided = receiver;
     }
 
     /** Returns the converter between replies and the answers of {@code apply}. */

@@ -162,6 +162,7 @@ public final class RaftNode implements AutoCloseable {
         this.caches = new NodeCaches(
                 member, log, cluster, new ReportsHost(member, log, subscribers, clock, threads.answers()));
         store.onCommit(caches::committed);
+        store.onCommand(caches.use().removals()::applied);
         member.onLeadershipChange(this::leadershipChanged);
     }
 

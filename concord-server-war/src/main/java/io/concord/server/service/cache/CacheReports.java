@@ -220,6 +220,7 @@ public final class CacheReports {
     /** Returns whether a namespace is evictable, or an application uses it as a cache. */
     public synchronized boolean isCache(KeyspaceView view, NamespaceSummary summary) {
         return summary.isEvictable()
+                || summary.eviction().maxAgeMillis() != 0
                 || summary.eviction().byApplication() != Evictable.UNSET
                 || trends.containsKey(summary.namespace())
                 || view.subscriptions().all().stream().anyMatch(subscriber -> subscriber.has(summary.namespace()));

@@ -44,6 +44,7 @@ public final class CacheUse {
     }
 
     private final Supplier<KeyspaceView> view;
+    private final CacheRemovals removals = new CacheRemovals();
     private final Map<Namespace, Use> uses = new ConcurrentHashMap<>();
 
     private final CacheReports ofInstances;
@@ -58,6 +59,10 @@ public final class CacheUse {
     public CacheUse(Supplier<KeyspaceView> view, CacheReports ofInstances) {
         this.view = view;
         this.ofInstances = ofInstances;
+    }
+
+    public CacheRemovals removals() {
+        return removals;
     }
 
     public CacheReports reports() {

@@ -12,6 +12,9 @@ import java.util.UUID;
  * @param storedKey asks for one entry with its value
  */
 public record EntryQuery(String search, String tag, String storedKey, int limit) {
+    /** Begins the question for the stored keys that a typed key can mean. The answer is {@link LocalMatches} without values. */
+    public static final String TYPED_KEY = "typed ";
+
     /** Begins the question for the property names of a Hibernate entity. The answer has one name in each line. */
     private static final String PROPERTIES = "properties ";
 

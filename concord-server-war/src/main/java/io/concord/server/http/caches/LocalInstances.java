@@ -1,0 +1,25 @@
+package io.concord.server.http.caches;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.Subscriber;
+import io.concord.server.service.cache.CacheReports;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The instances that may have local values of a cache. An idle one has no subscription, and a new one has not reported yet. */
+record LocalInstances(List<String> ids) {
+    static LocalInstances of(Namespace namespace, KeyspaceView view, CacheReports reports) {
+        var users = reports.users(namespace).stream()
+                .filter(user -> user.cache().isLocal() && !user.cache().closed())
+                .toList();
+        var unreported = view.subscriptions().all().stream()
+                .filter(subscriber -> subscriber.has(namespace))
+                .map(Subscriber::client)
+                .filter(client ->
+                        users.stream().noneMatch(user -> user.instance().owns(client)));
+        return new LocalInstances(
+                Stream.concat(users.stream().map(user -> user.instance().id()), unreported)
+                        .toList());
+    }
+}

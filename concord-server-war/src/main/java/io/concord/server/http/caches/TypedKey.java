@@ -1,0 +1,113 @@
+package io.concord.server.http.caches;
+
+import io.concord.core.model.CacheKeys;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Escaped;
+import io.concord.core.model.InvalidValueException;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Namespace;
+import io.concord.core.model.Precondition;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Transaction;
+import io.concord.core.protocol.readable.EntryQuery;
+import io.concord.core.protocol.readable.LocalMatches;
+import io.concord.core.protocol.readable.ReadableKey;
+import io.concord.core.state.KeyspaceView;
+import io.concord.server.service.Deadline;
+import io.concord.server.service.RequestFailure;
+import io.concord.server.service.UnavailableException;
+import io.concord.server.service.cache.CacheRemovals;
+import io.concord.server.service.cache.CacheReports;
+import io.concord.server.service.cache.InstanceQuestions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A key as a person types it. The text does not tell the stored key, so the cluster and the instances search for it. If they may
+ * have missed it, all local values and running loads of the cache are dropped, too.
+ */
+record TypedKey(Namespace namespace, String text) {
+    private static final int CHARS_MAX = 2_048;
+    private static final int MATCHES_MAX = 100;
+
+    TypedKey {
+        if (text.isEmpty() || text.length() > CHARS_MAX) {
+            throw RequestFailure.invalid("'key' has " + text.length() + " characters; it must have 1 to " + CHARS_MAX
+                    + ". Search for a longer key, and give its 'stored-key'");
+        }
+    }
+
+    /** Leaves half of the time for the write if an instance does not answer. */
+    CompletionStage<DataOperation> eviction(
+            KeyspaceView view, CacheReports reports, SearchThread thread, Deadline deadline) {
+        CacheSearchResource.existing(view, namespace);
+        int instances = LocalInstances.of(namespace, view, reports).ids().size();
+        var asked = reports.questions()
+                .ask(Set.of(namespace), EntryQuery.TYPED_KEY + text)
+                .thenApply(InstanceQuestions.Answers::answers)
+                .toCompletableFuture()
+                .completeOnTimeout(List.of(), deadline.remainingMillis() / 2, TimeUnit.MILLISECONDS);
+        return thread.run(() -> inCluster(view, deadline))
+                .thenCompose(keys -> asked.thenCompose(answers -> thread.run(() -> {
+                    boolean isCertain = instances > 0 && answers.size() >= instances;
+                    for (var answer : answers) {
+                        isCertain &= addLocal(answer.text(), keys);
+                    }
+                    return removal(keys, isCertain && !keys.isEmpty());
+                })));
+    }
+
+    private Set<Key> inCluster(KeyspaceView view, Deadline deadline) {
+        var keys = new TreeSet<Key>();
+        for (var entry : view.range(namespace, KeyRange.ALL)) {
+            if (matches(entry.key(), ReadableKey.of(entry))) {
+                keys.add(entry.key());
+            }
+            if (keys.size() > MATCHES_MAX) {
+                throw RequestFailure.invalid("the key '" + Escaped.text(text) + "' matches more than " + MATCHES_MAX
+                        + " entries; give all its parts, or evict the whole cache");
+            }
+            if (deadline.hasPassed()) {
+                throw UnavailableException.notNow("the cache '" + namespace
+                        + "' could not be searched in time, so nothing was evicted; give a longer timeout");
+            }
+        }
+        return keys;
+    }
+
+    /** Returns whether the answer is complete. Checks each key, because an instance may lack the permission to evict. */
+    private boolean addLocal(String answer, Set<Key> keys) {
+        var found = LocalMatches.decode(answer).orElse(new LocalMatches(List.of(), false, true));
+        try {
+            for (var row : found.rows()) {
+                var key = new Key(row.storedKey());
+                if (keys.size() >= MATCHES_MAX || !matches(key, ReadableKey.of(key.text()))) {
+                    return false;
+                }
+                keys.add(key);
+            }
+        } catch (InvalidValueException isNoKey) {
+            return false;
+        }
+        return !found.more() && !found.incomplete();
+    }
+
+    private boolean matches(Key key, ReadableKey readable) {
+        return CacheKeys.contains(key) && (key.text().equals(text) || readable.isTypedAs(text));
+    }
+
+    private DataOperation removal(Set<Key> keys, boolean isCertain) {
+        var steps = new ArrayList<DataOperation.Step>();
+        keys.forEach(
+                key -> steps.add(new DataOperation.Delete(new EntryName(namespace, key), Precondition.none(), false)));
+        if (!isCertain) {
+            steps.add(new DataOperation.DeleteRange(namespace, CacheRemovals.LOCAL_VALUES, true));
+        }
+        return new Transaction(List.of(), steps, List.of());
+    }
+}
