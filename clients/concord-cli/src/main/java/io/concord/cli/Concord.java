@@ -2,6 +2,7 @@ package io.concord.cli;
 
 import io.concord.cli.audit.AuditCommand;
 import io.concord.cli.backup.BackupCommand;
+import io.concord.cli.caches.CacheCommand;
 import io.concord.cli.console.CommandGroup;
 import io.concord.cli.console.StandardInput;
 import io.concord.cli.console.Terminal;
@@ -179,6 +180,7 @@ public final class Concord extends CommandGroup {
         commands.put("move", MoveCommand::new);
         commands.put("request", RequestCommand::new);
         commands.put("namespace", NamespaceCommand::new);
+        commands.put("cache", CacheCommand::new);
         commands.put("lease", LeaseCommand::new);
         commands.put("lock", LockCommand::new);
         commands.put("elect", ElectCommand::new);

@@ -16,7 +16,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "delete",
-        description = "Deletes one entry, or in one commit all entries with a prefix or a tag, or the whole namespace.",
+        description = {
+            "Deletes one entry, or in one commit all entries with a prefix or a tag, or the whole namespace.",
+            "For the cached values of applications, use 'concord cache evict'."
+        },
         exitCodeList = {
             ExitCodes.OK_TEXT + ", even if nothing matched",
             ExitCodes.REFUSED_TEXT + ", or the condition is not met",
@@ -65,6 +68,12 @@ public final class DeleteCommand extends ChangeCommand {
                 : answer.json().getJsonNumber(DELETED).longValue();
         if (target.key == null) {
             HistoryWarning.print(terminal(), answer.json());
+        }
+        var hint = new CacheHint(access().cluster(), terminal(), namespace.name());
+        if (target.tag != null) {
+            hint.afterTag(target.tag, count);
+        } else if (target.key != null && count == 0) {
+            hint.afterMissing(target.key);
         }
         return show(Json.createObjectBuilder().add(DELETED, count), () -> DELETED + " " + count);
     }

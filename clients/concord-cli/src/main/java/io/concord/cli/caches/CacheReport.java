@@ -1,0 +1,207 @@
+package io.concord.cli.caches;
+
+import io.concord.cli.console.JsonValues;
+import io.concord.cli.console.Table;
+import io.concord.core.model.Escaped;
+import io.concord.core.protocol.Durations;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The answer of {@code GET /v1/caches} for people. Ages count from the node's time, because this machine's clock may differ. */
+record CacheReport(JsonObject answer) {
+    String overview() {
+        var caches = JsonValues.objects(answer, "caches");
+        if (caches.isEmpty()) {
+            return "no caches that you may read; a cache appears when an application first uses it";
+        }
+        var table = new Table(
+                "CACHE", "MODE", "APPLICATIONS", "INSTANCES", "ENTRIES", "HITS 1m", "HITS 5m", "LOADS 5m", "NOTE");
+        for (var cache : caches) {
+            var recent = cache.getJsonObject("recent");
+            table.row(
+                    cache.getString("namespace"),
+                    CacheText.list(cache, "modes"),
+                    CacheText.list(cache, "applications"),
+                    cell(cache, "instanceCount"),
+                    size(cache),
+                    CacheText.hitRate(cache.getJsonObject("lastMinute")),
+                    CacheText.hitRate(recent),
+                    cell(recent, "loads"),
+                    String.join("; ", notes(cache)));
+        }
+        return table + limits();
+    }
+
+    String details() {
+        var cache = JsonValues.objects(answer, "caches").get(0);
+        var heading =
+                new ArrayList<>(List.of(Escaped.text(cache.getString("namespace")) + ", entries: " + size(cache)));
+        notes(cache).forEach(note -> heading.add("! " + note));
+        var instances = CacheText.objects(cache, "instances");
+        instances.stream()
+                .filter(one -> one.containsKey("problem"))
+                .forEach(one ->
+                        heading.add(Escaped.text("! " + one.getString("name") + ": " + one.getString("problem"))));
+        return String.join("\n", heading) + "\n\nHit rate per minute (▁ 0%, █ 100%, · no calls)\n1h ago "
+                + CacheText.plot(cache.getJsonArray("hitRates")) + " now\n\n"
+                + counts(cache) + section("Instances, with the counts of the last 5m", instances(instances))
+                + section("Settings", settings(cache)) + section("Latest evictions and clears", removals(cache))
+                + limits();
+    }
+
+    private static String section(String title, Table table) {
+        var text = table.toString();
+        return "\n\n" + title + (text.contains("\n") ? "\n" + text : ": none");
+    }
+
+    private List<String> notes(JsonObject cache) {
+        var notes = new ArrayList<String>();
+        if (cache.containsKey("fellAt")) {
+            notes.add("hit rate fell " + ago(cache, "fellAt"));
+        }
+        if (CacheText.number(cache, "delays") > 0) {
+            notes.add("an instance delayed writers");
+        }
+        if (CacheText.number(cache.getJsonObject("recent"), "notStored") > 0) {
+            notes.add("loaded values were not stored");
+        }
+        if (cache.containsKey("maxAge")) {
+            notes.add("max-age " + Durations.compact(Duration.parse(cache.getString("maxAge"))));
+        }
+        if (cache.getString("source").equals("members")) {
+            notes.add("no instance reports, so only reads of the cluster count");
+        }
+        return notes;
+    }
+
+    private String limits() {
+        boolean isYoung = answer.containsKey("since") && age(answer, "since").toHours() < 1;
+        return (isYoung ? "\n\nThis node began to count " + ago(answer, "since") + "." : "")
+                + (answer.getBoolean("incomplete", false)
+                        ? "\n\nSome instances are missing: the node has no room for their reports."
+                        : "");
+    }
+
+    private static String size(JsonObject cache) {
+        if (CacheText.number(cache, "localEntries") == 0) {
+            return cell(cache, "entries");
+        }
+        return (CacheText.number(cache, "entries") == 0 ? "" : cell(cache, "entries") + " + ")
+                + cell(cache, "localEntries") + " local";
+    }
+
+    private static Table counts(JsonObject cache) {
+        var table = new Table(
+                "PERIOD",
+                "HIT RATE",
+                "HITS",
+                "MISSES",
+                "LOADS",
+                "MEAN LOAD",
+                "NOT STORED",
+                "EXPIRED",
+                "NO ROOM",
+                "EVICTS",
+                "CLEARS");
+        addCounts(table, "last 1m", cache.getJsonObject("lastMinute"));
+        addCounts(table, "last 5m", cache.getJsonObject("recent"));
+        var minutes = CacheText.objects(cache, "minutes");
+        int fall = minutes.stream().map(minute -> minute.get("time")).toList().indexOf(cache.get("fellAt"));
+        if (fall > 0) {
+            addCounts(table, "minute of the fall", minutes.get(fall));
+            addCounts(table, "minute before", minutes.get(fall - 1));
+        }
+        return table;
+    }
+
+    private static void addCounts(Table table, String period, JsonObject counts) {
+        table.row(
+                period,
+                CacheText.hitRate(counts),
+                cell(counts, "hits"),
+                cell(counts, "misses"),
+                cell(counts, "loads"),
+                CacheText.meanLoad(counts),
+                cell(counts, "notStored"),
+                cell(counts, "expired"),
+                cell(counts, "evicted"),
+                cell(counts, "removed"),
+                cell(counts, "clears"));
+    }
+
+    private Table instances(List<JsonObject> instances) {
+        var table = new Table(
+                "INSTANCE",
+                "SUBJECT",
+                "CLIENT",
+                "MODE",
+                "CONTACT",
+                "HIT RATE",
+                "EVICTS",
+                "CLEARS",
+                "DELAYED WRITERS 10m");
+        for (var one : instances) {
+            var recent = one.getOrDefault("recent", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
+            var state = one.getString("state");
+            table.row(
+                    cell(one, "name"),
+                    cell(one, "subject"),
+                    cell(one, "version"),
+                    cell(one, "mode"),
+                    ago(one, "lastContact") + (state.equals("active") ? "" : " (" + state + ")"),
+                    recent.isEmpty() ? "" : CacheText.hitRate(recent),
+                    cell(recent, "removed"),
+                    cell(recent, "clears"),
+                    cell(one, "delays"));
+        }
+        return table;
+    }
+
+    private static Table settings(JsonObject cache) {
+        var table = new Table("SETTING", "VALUE", "ORIGIN", "APPLICATIONS", "OVERRIDDEN BY");
+        CacheText.objects(cache, "settings")
+                .forEach(one -> table.row(
+                        cell(one, "name"),
+                        cell(one, "value"),
+                        cell(one, "origin"),
+                        CacheText.list(one, "applications"),
+                        cell(one, "overriddenBy")));
+        return table;
+    }
+
+    private Table removals(JsonObject cache) {
+        var table = new Table("WHEN", "WHAT", "BY", "REQUESTS", "ENTRIES IN CLUSTER", "REASON");
+        CacheText.objects(cache, "removals")
+                .forEach(one -> table.row(
+                        ago(one, "time"),
+                        (cell(one, "kind") + " " + cell(one, "tag")).strip(),
+                        cell(one, "by"),
+                        cell(one, "count"),
+                        cell(one, "entries"),
+                        cell(one, "reason")));
+        return table;
+    }
+
+    private String ago(JsonObject object, String name) {
+        if (!object.containsKey(name)) {
+            return "";
+        }
+        var age = age(object, name);
+        if (age.toMinutes() < 2) {
+            return Math.max(0, age.toSeconds()) + "s ago";
+        }
+        return age.toHours() < 2 ? age.toMinutes() + "m ago" : age.toHours() + "h ago";
+    }
+
+    private Duration age(JsonObject object, String name) {
+        return Duration.between(Instant.parse(object.getString(name)), Instant.parse(answer.getString("time")));
+    }
+
+    private static String cell(JsonObject object, String name) {
+        return JsonValues.text(object.get(name));
+    }
+}

@@ -1,0 +1,101 @@
+package io.concord.cli.caches;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.concord.cli.Shell;
+import io.concord.cli.console.ExitCodes;
+import io.concord.cli.console.JsonValues;
+import io.concord.jcache.ConcordCachingProvider;
+import java.io.IOException;
+import java.io.Serializable;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import javax.cache.configuration.MutableConfiguration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** An operator examines and controls the caches of an application. */
+class CacheCommandTest {
+    @RegisterExtension
+    final Shell shell = new Shell();
+
+    record Discount(int percent, List<String> notes, String password) implements Serializable {}
+
+    @Test
+    void a_value_is_found_read_limited_and_evicted_by_its_typed_key() {
+        var settings = new Properties();
+        settings.setProperty("concord.client.timeout-millis", "30000");
+        try (var manager = new ConcordCachingProvider()
+                .getCacheManager(URI.create(shell.store().address()), null, settings)) {
+            var cache = manager.createCache("discounts", new MutableConfiguration<>());
+            var key = List.of(4711L, "EUR");
+            cache.put(key, new Discount(5, List.of("red\u001b[31m"), "hunter2"));
+            cache.put(47110L, "none");
+
+            assertThat(out("cache find 4711"))
+                    .contains("4711, \"EUR\"", "percent=5", "47110")
+                    .doesNotContain("hunter2", "\u001b");
+            assertThat(out("cache get discounts 4711,EUR"))
+                    .contains("  percent: 5", "    - red\\u{1b}", "password: (hidden)");
+            assertThat(shell.concord("cache get discounts 4711")).isEqualTo(ExitCodes.NOT_FOUND);
+            assertThat(out("cache evict discounts 4711")).contains("0 entries");
+            assertThat(shell.err.toString()).contains("nothing matched");
+            assertThat(out("cache evict discounts 4711,EUR --reason complaint")).contains("evicted 1 entry");
+            assertThat(cache.get(key)).isNull();
+
+            out("cache max-age discounts 1h");
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(out("cache show discounts"))
+                            .contains("(pid " + ProcessHandle.current().pid(), "max-age 1h", "complaint"));
+            out("cache max-age discounts unset");
+            assertThat(out("cache list")).contains("discounts").doesNotContain("max-age");
+            assertThat(out("cache evict discounts --all")).contains("evicted 1 entry");
+        }
+    }
+
+    @Test
+    void delete_points_to_evict_only_for_caches() {
+        shell.given("namespace create prices --evictable true");
+
+        assertThat(out("delete 4711 -n prices")).isEqualToIgnoringNewLines("deleted 0");
+        assertThat(shell.err.toString()).contains("concord cache evict prices 4711");
+        out("delete --tag vip");
+        assertThat(shell.err.toString()).contains("concord cache evict --tag vip");
+        out("delete 4711");
+        assertThat(shell.err.toString()).isEmpty();
+    }
+
+    @Test
+    void an_unclear_selection_or_an_unknown_cache_is_refused() {
+        for (var line : List.of("evict prices", "evict --all", "evict prices 1 --all", "max-age prices 0s")) {
+            assertThat(shell.concord("cache " + line)).as(line).isEqualTo(ExitCodes.USAGE);
+        }
+        for (var line : List.of("show prizes", "get prizes 1", "evict prizes 1", "max-age prizes 5s")) {
+            assertThat(shell.concord("cache " + line)).as(line).isEqualTo(ExitCodes.NOT_FOUND);
+            assertThat(shell.err.toString()).contains("concord cache list");
+        }
+    }
+
+    @Test
+    void the_report_shows_when_the_rate_fell_and_which_instance_delayed_writers() throws IOException {
+        var report = new CacheReport(JsonValues.object("""
+        {"time":"2026-12-29T03:12:40Z","caches":[{"namespace":"prices","source":"instances","entries":0,"delays":3,
+        "lastMinute":{},"recent":{"hitRate":0.12,"loads":10,"loadMillis":410},"hitRates":[null,1,0],"fellAt":"2026-12-29T03:09:00Z",
+        "minutes":[{"time":"2026-12-29T03:08:00Z","hitRate":1},{"time":"2026-12-29T03:09:00Z","hitRate":0}],
+        "instances":[{"name":"shop on web-2","state":"silent","delays":3}]}]}"""));
+
+        assertThat(report.overview()).contains("12.0%", "hit rate fell 3m ago", "delayed writers");
+        assertThat(report.details())
+                .contains("·█▁ now", "41ms")
+                .containsPattern("minute before +100.0%")
+                .containsPattern("shop on web-2 .*silent.* 3");
+    }
+
+    private String out(String line) {
+        assertThat(shell.concord(line)).as(shell.err::toString).isZero();
+        return shell.out.toString();
+    }
+}
