@@ -231,11 +231,10 @@ public final class SetupResolver {
         return all;
     }
 
+    /** Names no key: the starter translates its own properties into these, so the application may not contain that key. */
     private Setting described(String setting, Enum<?> value, Enum<?> standard, CacheOptions.Choice choice) {
-        boolean isOfCache = value.name().equals(choice.ofCaches().get(name));
-        return !isOfCache && choice.ofAll().equals(Optional.of(value.name()))
-                ? new Setting(setting, word(value), "concord.client." + setting)
-                : described(setting, word(value), isOfCache, value == standard);
+        boolean isChosen = choice.ofCaches().containsKey(name) || choice.ofAll().isPresent();
+        return described(setting, word(value), false, value == standard && !isChosen);
     }
 
     private Setting described(String setting, String value, boolean isOfCache, boolean isDefault) {
