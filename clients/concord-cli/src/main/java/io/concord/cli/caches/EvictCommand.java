@@ -81,8 +81,8 @@ final class EvictCommand extends CacheSubcommand {
                             "the key was not found, or an instance did not answer; to be safe, the instances dropped all values of this cache");
         } else if (deleted + instances == 0 && !all) {
             terminal()
-                    .warn("nothing matched; give the whole " + (tag == null ? "key" : "tag")
-                            + ", as 'concord cache find TEXT' shows it");
+                    .warn("nothing matched: it is not cached now, or this is not the whole "
+                            + (tag == null ? "key" : "tag") + ", as 'concord cache find TEXT' shows it");
         }
         var places = new ArrayList<String>();
         if (deleted > 0 || instances == 0) {

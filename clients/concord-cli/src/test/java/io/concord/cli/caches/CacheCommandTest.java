@@ -28,6 +28,7 @@ class CacheCommandTest {
     void a_value_is_found_read_limited_and_evicted_by_its_typed_key() {
         var settings = new Properties();
         settings.setProperty("concord.client.timeout-millis", "30000");
+        settings.setProperty("concord.client.serial-filter", Discount.class.getName());
         try (var manager = new ConcordCachingProvider()
                 .getCacheManager(URI.create(shell.store().address()), null, settings)) {
             var cache = manager.createCache("discounts", new MutableConfiguration<>());
@@ -40,11 +41,13 @@ class CacheCommandTest {
                     .doesNotContain("hunter2", "\u001b");
             assertThat(out("cache get discounts 4711,EUR"))
                     .contains("  percent: 5", "    - red\\u{1b}", "password: (hidden)");
-            assertThat(shell.concord("cache get discounts 4711")).isEqualTo(ExitCodes.NOT_FOUND);
+            assertThat(shell.piped("", "cache get discounts 4711")).isEqualTo(ExitCodes.NOT_FOUND);
             assertThat(out("cache evict discounts 4711")).contains("0 entries");
             assertThat(shell.err.toString()).contains("nothing matched");
             assertThat(out("cache evict discounts 4711,EUR --reason complaint")).contains("evicted 1 entry");
             assertThat(cache.get(key)).isNull();
+            cache.put(4711L, "none");
+            assertThat(out("cache evict discounts 4711")).contains("evicted 1 entry");
 
             out("cache max-age discounts 1h");
             await().atMost(Duration.ofSeconds(60))
@@ -71,10 +74,10 @@ class CacheCommandTest {
     @Test
     void an_unclear_selection_or_an_unknown_cache_is_refused() {
         for (var line : List.of("evict prices", "evict --all", "evict prices 1 --all", "max-age prices 0s")) {
-            assertThat(shell.concord("cache " + line)).as(line).isEqualTo(ExitCodes.USAGE);
+            assertThat(shell.piped("", "cache " + line)).as(line).isEqualTo(ExitCodes.USAGE);
         }
         for (var line : List.of("show prizes", "get prizes 1", "evict prizes 1", "max-age prizes 5s")) {
-            assertThat(shell.concord("cache " + line)).as(line).isEqualTo(ExitCodes.NOT_FOUND);
+            assertThat(shell.piped("", "cache " + line)).as(line).isEqualTo(ExitCodes.NOT_FOUND);
             assertThat(shell.err.toString()).contains("concord cache list");
         }
     }
@@ -95,7 +98,7 @@ class CacheCommandTest {
     }
 
     private String out(String line) {
-        assertThat(shell.concord(line)).as(shell.err::toString).isZero();
+        assertThat(shell.piped("", line)).as(shell.err::toString).isZero();
         return shell.out.toString();
     }
 }
