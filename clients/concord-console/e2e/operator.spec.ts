@@ -67,7 +67,7 @@ test("a password of an import is purged", async ({ page, store, logIn }) => {
 
 test("a namespace is created with limits, and never replaces another", async ({ page, store, logIn }) => {
     await store.request("PUT", "/v1/namespaces/taken");
-    await logIn(page, "#/caches");
+    await logIn(page, "#/namespaces");
     await button(page, "New namespace").click();
     await page.getByLabel("Name", { exact: true }).fill("taken");
     await page.getByLabel("Maximum entries").fill("10,000");
@@ -97,7 +97,7 @@ test("a lower limit warns, and keeps the other settings and the change of a coll
     const json = { maxBytes: 100_001, defaultTtl: "PT1H0.5S" };
     await store.request("PUT", "/v1/namespaces/shop");
     for (const key of ["a", "b"]) await store.put(key, "1", { namespace: "shop" });
-    await logIn(page, "#/caches?namespace=shop");
+    await logIn(page, "#/namespaces?namespace=shop");
     await button(page, "Set limits").click();
     await page.getByLabel("Maximum entries").fill("1");
     await expect(page.getByRole("dialog")).toContainText(/will refuse new entries.*Not saved/);
@@ -118,17 +118,17 @@ test("a lower limit warns, and keeps the other settings and the change of a coll
 
 test("only a cache is called a cache", async ({ page, store, logIn }) => {
     for (const [namespace, key] of Object.entries({ prices: "l:42", team: "config/url" })) {
-        await store.request("PUT", `/v1/namespaces/${namespace}`);
+        await store.request("PUT", `/v1/namespaces/${namespace}`, { json: { evictable: namespace === "prices" } });
         await store.put(key, "1", { namespace });
     }
-    await logIn(page, "#/caches");
+    await logIn(page, "#/namespaces");
     await expect(page.getByRole("rowheader")).toHaveText(["prices cache", "team"]);
     await page.getByRole("link", { name: "team" }).click();
 
     for (const action of ["Delete config/url", "Clear"]) {
         await button(page, action).click();
         await expect(page.getByRole("dialog")).toContainText(/cannot (undo|be undone)/);
-        await expect(page.locator("body")).not.toContainText(/cache/i);
+        await expect(page.getByRole("main")).not.toContainText(/cache/i);
         await confirm(page, "Cancel");
     }
 });

@@ -1,13 +1,15 @@
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { fillShop } from "./sample";
+import { fillCaches } from "./sampleCaches";
 import { editor, entryAt } from "./steps";
 import { DevCluster, START_TIMEOUT_MILLIS } from "./support/dev";
 import { test as base, expect, expectAccessible } from "./support/fixtures";
 
-const VIEWS = ["overview", "entries", "history", "flags", "coordination", "caches", "access"];
+const VIEWS = ["overview", "entries", "history", "flags", "coordination", "caches", "namespaces", "access"];
 const PICTURES = join(import.meta.dirname, "../target/pictures");
 const WIDE = { width: 1280, height: 780 };
+const LOW = { width: 1280, height: 660 };
 const CHARTED_POLLS = 30;
 
 const test = base.extend({
@@ -27,6 +29,17 @@ async function picture(page: Page, name: string) {
     await expectAccessible(page);
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), name).toBeLessThanOrEqual(0);
     await page.screenshot({ path: join(PICTURES, `${name}.png`) });
+}
+
+async function pictures(page: Page, name: string, wide = WIDE) {
+    await page.setViewportSize(wide);
+    await picture(page, name);
+    await page.emulateMedia({ colorScheme: "dark" });
+    await picture(page, `${name}-dark`);
+    await page.emulateMedia({ colorScheme: "light" });
+    await page.setViewportSize({ width: 400, height: 800 });
+    await picture(page, `${name}-narrow`);
+    await page.setViewportSize(wide);
 }
 
 async function open(page: Page, route: string) {
@@ -70,12 +83,19 @@ test("every view is accessible in light, in dark and at 400 px", async ({ page, 
         await open(page, routes[view] ?? `#/${view}`);
         if (view === "entries") await expect(editor(page)).toBeVisible();
         if (view === "history") await expect(page.getByRole("textbox", { name: "Changes of" })).toBeVisible();
-        await picture(page, view);
-        await page.emulateMedia({ colorScheme: "dark" });
-        await picture(page, `${view}-dark`);
-        await page.emulateMedia({ colorScheme: "light" });
-        await page.setViewportSize({ width: 400, height: 800 });
-        await picture(page, `${view}-narrow`);
-        await page.setViewportSize(WIDE);
+        await pictures(page, view);
     }
+});
+
+// One embedded node is enough for these pictures.
+base("the pages of busy caches are accessible in light, in dark and at 400 px", async ({ page, store, logIn }) => {
+    await fillCaches(store, page);
+    await logIn(page, "#/caches");
+    await expect(page.getByText("fell at")).toBeVisible();
+    await pictures(page, "caches-busy", LOW);
+
+    await page.getByRole("link", { name: "prices" }).click();
+    await expect(page.getByRole("table", { name: "Instances" })).toBeVisible();
+    await pictures(page, "cache", LOW);
+    await page.unrouteAll({ behavior: "wait" });
 });

@@ -1,74 +1,145 @@
-import type { Schemas } from "../api/client";
+import { useState } from "preact/hooks";
 import { Filter } from "../lists/Filter";
 import { contains, pageOf } from "../lists/page";
 import { Pager } from "../lists/Pager";
+import { ALL_KEYS, useCaches } from "../namespaces/namespaces";
 import { usePermissions } from "../session/permissions";
-import { counted, size, visible } from "../ui/format";
-import { Loaded } from "../ui/Loaded";
+import { count, counted, period, size, visible } from "../ui/format";
 import { Empty } from "../ui/Notice";
 import { href, useRoute } from "../ui/route";
 import { type Column, Table } from "../ui/Table";
-import { FIGURES } from "./figures";
-import { readableCaches, useCaches, useIsCache } from "./namespaces";
+import { type Cache, clock, hitRate, meanLoad } from "./counts";
+import { EntryList } from "./EntryList";
+import { EvictDialog } from "./EvictDialogs";
+import { Sparkline } from "./Plot";
+import { Reported } from "./Reported";
 
-const COLUMNS = FIGURES.map(({ label, optional }): Column => (optional ? [label, "optional"] : label));
+const COLUMNS: Column[] = [
+    "Cache",
+    ["Used by", "optional"],
+    ["Hit rate, 1 min", "number"],
+    "Last hour",
+    ["Loads, 5 min", "number optional"],
+    ["Entries", "number optional"],
+];
 
+function warnings({ fellAt, delays, recent }: Cache): string[] {
+    return [
+        fellAt && `fell at ${clock(fellAt)}`,
+        delays > 0 && "delays writers",
+        recent.notStored && "values not stored",
+    ].filter((text) => typeof text === "string");
+}
+
+/** All caches, those with a warning first. A search finds the names of caches, and keys and tags in all of them. */
 export function CacheList() {
     const route = useRoute();
     const filter = route.get("filter");
-    const caches = useCaches(readableCaches(usePermissions()));
+    const evicts = usePermissions().may("delete", "*", ALL_KEYS);
+    const query = useCaches();
+    const [evicting, setEvicting] = useState(false);
 
-    function table(all: Schemas["Namespace"][]) {
-        const found = all.filter(({ namespace }) => contains(namespace, filter));
-        if (found.length === 0) {
-            return (
-                <Empty title={filter ? `No name contains “${filter}”` : "There is only the default namespace"}>
-                    Each cache of JCache, Spring or Hibernate is a namespace. It appears when an application creates it.
-                </Empty>
-            );
-        }
+    function table(all: Cache[]) {
+        const found = all
+            .filter(({ namespace }) => contains(namespace, filter))
+            .sort((a, b) => warnings(b).length - warnings(a).length);
         const page = pageOf(found, route.get("from"));
+        if (found.length === 0)
+            return (
+                !filter && (
+                    <Empty title="There are no caches yet">
+                        A cache of Spring, Hibernate or JCache appears when an application uses it.
+                    </Empty>
+                )
+            );
         return (
-            <>
-                <Table label="Namespaces" columns={["Name", ...COLUMNS]}>
+            <section class="card caches">
+                <Table label="Caches" columns={COLUMNS}>
                     {page.items.map((cache) => (
-                        <CacheRow key={cache.namespace} {...cache} />
+                        <Row key={cache.namespace} {...cache} />
                     ))}
                 </Table>
-                <Pager next={page.next} addressOf={(from) => href("caches", { filter, from })}>
-                    {counted(found.length, "namespace")} with {size(found.reduce((sum, { bytes }) => sum + bytes, 0))}
-                </Pager>
-            </>
+                <Pager next={page.next} addressOf={(from) => href("caches", { filter, from })} />
+            </section>
         );
     }
 
     return (
-        <section class="card">
-            <header>
-                <h2 class="grow">Caches and other namespaces</h2>
-                <Filter label="Name contains" addressOf={(filter) => href("caches", { filter })} />
-            </header>
-            <Loaded query={caches}>{table}</Loaded>
-        </section>
+        <>
+            <div class="row">
+                <h1 class="grow">Caches</h1>
+                <Filter label="Find a key, tag or cache" addressOf={(filter) => href("caches", { filter })} />
+                {evicts && <button onClick={() => setEvicting(true)}>Evict a tag</button>}
+            </div>
+            <Reported query={query}>
+                {(caches) => (
+                    <>
+                        {table(caches)}
+                        {filter && <EntryList key={filter} caches={caches} search={filter} />}
+                    </>
+                )}
+            </Reported>
+            {evicting && <EvictDialog kind="tag" onClose={() => setEvicting(false)} />}
+        </>
     );
 }
 
-function CacheRow(cache: Schemas["Namespace"]) {
-    const { namespace } = cache;
-    const isCache = useIsCache(cache);
+export function Modes({ modes, maxAge }: Cache) {
+    return (
+        <>
+            {modes.map((mode) => (
+                <span key={mode} class="badge">
+                    {mode}
+                </span>
+            ))}
+            {maxAge && <span class="badge info">maximum age {period(maxAge)}</span>}
+        </>
+    );
+}
+
+function Row(cache: Cache) {
+    const { namespace, recent, entries, localEntries } = cache;
+    const isReported = cache.source === "instances";
     return (
         <tr>
             <th scope="row">
                 <a class="mono" href={href("caches", { namespace })}>
                     {visible(namespace)}
-                </a>{" "}
-                {isCache && <span class="badge info">cache</span>}
+                </a>
+                <div class="badges">
+                    <Modes {...cache} />
+                    {warnings(cache).map((text) => (
+                        <span key={text} class="badge warn">
+                            {text}
+                        </span>
+                    ))}
+                </div>
             </th>
-            {FIGURES.map(({ label, optional, of }) => (
-                <td key={label} class={optional ? "optional" : undefined}>
-                    {of(cache)}
-                </td>
-            ))}
+            <td class="optional wraps">
+                {cache.applications.map(visible).join(", ")}
+                <small>{cache.instanceCount ? counted(cache.instanceCount, "instance") : "no instance reports"}</small>
+            </td>
+            <td class="number">
+                <strong>{hitRate(cache.lastMinute)}</strong>
+                <small>5 min: {hitRate(recent)}</small>
+            </td>
+            <td>
+                <Sparkline {...cache} />
+            </td>
+            <td class="number optional">
+                {isReported ? count(recent.loads ?? 0) : "–"}
+                {!!recent.loads && <small>{meanLoad(recent)} each</small>}
+            </td>
+            <td class="number optional">
+                {count(entries || localEntries)}
+                <small>
+                    {!localEntries
+                        ? size(cache.bytes)
+                        : entries
+                          ? `and ${count(localEntries)} in instances`
+                          : "in instances"}
+                </small>
+            </td>
         </tr>
     );
 }

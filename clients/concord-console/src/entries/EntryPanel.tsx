@@ -7,6 +7,8 @@ import { Author } from "../ui/Author";
 import { Concealed, looksSecret } from "../ui/Concealed";
 import { Loaded } from "../ui/Loaded";
 import { Relative } from "../ui/Time";
+import { CachedValue } from "../value/CachedValue";
+import { isCached } from "../value/content";
 import { CopyEntry } from "./CopyDialogs";
 import { DeleteEntry } from "./DeleteDialogs";
 import { EntryValue } from "./EntryValue";
@@ -50,7 +52,16 @@ export function EntryPanel({ namespace, name }: { namespace: string; name: strin
                     <>
                         {current && <Facts entry={current} />}
                         <Concealed when={looksSecret(`${namespace}/${name}`)} what="value">
-                            <EntryValue namespace={namespace} name={name} head={current} />
+                            {current && isCached(current.contentType) && user.may("read", namespace, { prefix: "" }) ? (
+                                <div class="stack padded">
+                                    <CachedValue namespace={namespace} storedKey={name} revision={current.revision} />
+                                    <p class="muted">
+                                        A cached value cannot be edited. Delete it, and the application loads it again.
+                                    </p>
+                                </div>
+                            ) : (
+                                <EntryValue namespace={namespace} name={name} head={current} />
+                            )}
                         </Concealed>
                     </>
                 )}

@@ -6,7 +6,7 @@ import { usePermissions } from "../session/permissions";
 import { DraftBar } from "../ui/DraftBar";
 import { Loaded } from "../ui/Loaded";
 import { Empty, Notice } from "../ui/Notice";
-import { contentOf, isSameContent } from "../value/content";
+import { contentOf, isCached, isSameContent } from "../value/content";
 import { ChangedBy, SaveDialog } from "../value/SaveDialog";
 import { DraftForm } from "./DraftForm";
 import { type Draft, useDraft } from "./drafts";
@@ -15,7 +15,6 @@ import { entriesAt, historyAt } from "./place";
 /** The value of an entry. It follows the store until the user types, and then keeps the user's draft. */
 export function EntryValue({ namespace, name, head }: { namespace: string; name: string; head: Entry | null }) {
     const place = { namespace, key: name };
-    const writes = usePermissions().may("write", namespace, place);
     const [typed, setDraft] = useDraft(entriesAt(place));
     const [saving, setSaving] = useState(false);
     const whole = useQuery({
@@ -26,6 +25,7 @@ export function EntryValue({ namespace, name, head }: { namespace: string; name:
         enabled: (query) => !typed && (query.state.data === undefined || query.state.data?.revision !== head?.revision),
     });
     const base = typed ? typed.base : whole.data;
+    const writes = usePermissions().may("write", namespace, place) && !isCached(base?.contentType);
     const stored = useMemo(() => base && contentOf(base), [base]);
 
     function change(draft: Draft) {

@@ -5,7 +5,7 @@ import { Author } from "../ui/Author";
 import { hasSecret, looksSecret } from "../ui/Concealed";
 import { size } from "../ui/format";
 import { Relative } from "../ui/Time";
-import { contentTypeFor, lineEndOf } from "../value/content";
+import { contentTypeFor, isCached, lineEndOf } from "../value/content";
 import { EntryLink, Reveal } from "./cells";
 import type { Change, RowId } from "./changes";
 import { type Head, useValue } from "./values";
@@ -68,6 +68,7 @@ function Row({ namespace, prefix, head, change, set }: Props) {
     const shown = change?.after ?? base.before ?? content;
 
     function value() {
+        if (isCached(shown?.contentType)) return <span class="muted">Cached value, {size(bytes)}</span>;
         if (!loads || (!asked && typeof shown?.value === "string" && hasSecret(shown.value)))
             return (
                 <Reveal name={name} text={loads || secret ? undefined : size(bytes)} onClick={() => setAsked(true)} />

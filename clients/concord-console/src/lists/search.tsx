@@ -10,23 +10,18 @@ const PAGE = 100;
 /**
  * Searches until it has a page of results, or the user leaves. Only the user's own writes start it again.
  * @param exact keys that come first if they exist, however many others contain the text
- * @param keep selects among the matches
  */
-export function useSearch(
-    range: { namespace: string; prefix: string; search: string },
-    exact: string[],
-    keep?: (entry: Entry) => boolean,
-) {
+export function useSearch(range: { namespace: string; prefix: string; search: string }, exact: string[]) {
     const [wanted, setWanted] = useState(PAGE);
     const keys = [...new Set(exact)].filter((key) => isKey(key) && key.startsWith(range.prefix));
     const query = useInfiniteQuery({
-        queryKey: ["search", range, keys, !keep],
+        queryKey: ["search", range, keys],
         queryFn: async ({ pageParam: from, signal }) => {
             const [page, ...first] = await Promise.all([
-                list({ ...range, from, "keys-only": true, limit: keep ? 10 * PAGE : PAGE }, signal),
+                list({ ...range, from, "keys-only": true, limit: PAGE }, signal),
                 ...(from ? [] : keys.map((key) => read(range.namespace, key, "head"))),
             ]);
-            const others = page.entries.filter((entry) => !keys.includes(entry.key) && (keep?.(entry) ?? true));
+            const others = page.entries.filter((entry) => !keys.includes(entry.key));
             return { ...page, entries: [...first.filter((entry) => entry !== null), ...others] };
         },
         initialPageParam: undefined as string | undefined,

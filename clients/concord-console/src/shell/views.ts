@@ -1,13 +1,24 @@
-import { Database, FolderTree, Gauge, History, Lock, type LucideIcon, ShieldCheck, ToggleRight } from "lucide-preact";
+import {
+    Database,
+    FolderTree,
+    Gauge,
+    History,
+    Lock,
+    type LucideIcon,
+    ShieldCheck,
+    ToggleRight,
+    Zap,
+} from "lucide-preact";
 import type { ComponentType } from "preact";
 import { AccessView } from "../access/AccessView";
 import { CachesView } from "../caches/CachesView";
-import { readableCaches } from "../caches/namespaces";
 import { CoordinationView } from "../coordination/CoordinationView";
 import { tabsFor } from "../coordination/kinds";
 import { EntriesView } from "../entries/EntriesView";
 import { FlagsView } from "../flags/FlagsView";
 import { HistoryView } from "../history/HistoryView";
+import { readableNamespaces } from "../namespaces/namespaces";
+import { NamespacesView } from "../namespaces/NamespacesView";
 import { OverviewView } from "../overview/OverviewView";
 import type { Permissions } from "../session/permissions";
 
@@ -21,6 +32,7 @@ export interface View {
 }
 
 const readsAnything = (user: Permissions) => user.namespaces().length > 0;
+const readsNamespace = (user: Permissions) => readableNamespaces(user).length > 0;
 const readsEverything = (user: Permissions) => user.may("read", "*", { prefix: "" });
 
 /** All views. A user starts at the first one that is offered. */
@@ -28,6 +40,7 @@ export const views: View[] = [
     { id: "overview", title: "Overview", Icon: Gauge, Page: OverviewView, isOffered: readsEverything },
     { id: "entries", title: "Entries", Icon: FolderTree, Page: EntriesView, isOffered: readsAnything },
     { id: "history", title: "History", Icon: History, Page: HistoryView, isOffered: readsAnything },
+    { id: "caches", title: "Caches", Icon: Zap, Page: CachesView, isOffered: readsNamespace },
     {
         id: "flags",
         title: "Flags",
@@ -42,12 +55,6 @@ export const views: View[] = [
         Page: CoordinationView,
         isOffered: (user) => tabsFor(user).length > 0,
     },
-    {
-        id: "caches",
-        title: "Namespaces",
-        Icon: Database,
-        Page: CachesView,
-        isOffered: (user) => readableCaches(user).length > 0,
-    },
+    { id: "namespaces", title: "Namespaces", Icon: Database, Page: NamespacesView, isOffered: readsNamespace },
     { id: "access", title: "Access", Icon: ShieldCheck, Page: AccessView, isOffered: () => true },
 ];

@@ -82,6 +82,9 @@ export function isSameContent(a: Content, b: Content): boolean {
     );
 }
 
+/** Returns whether a value has the format of the cache clients. They throw if it is saved as text. */
+export const isCached = (contentType = "") => /^application\/vnd\.concord\.(value|long-key)$/.test(contentType);
+
 /** Chooses the highlighting by the content type, or else by the end of the key. */
 export function languageOf(key: string, contentType: string): Language {
     const [, name] =

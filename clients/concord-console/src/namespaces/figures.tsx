@@ -7,22 +7,21 @@ interface Figure {
     label: string;
     /** Whether the list hides it on a narrow screen. */
     optional?: boolean;
-    of: (cache: Schemas["Namespace"]) => ComponentChildren;
+    of: (summary: Schemas["Namespace"]) => ComponentChildren;
 }
 
-const UNKNOWN = "–";
-const known = (number?: number) => (number === undefined ? UNKNOWN : count(number));
+const known = (number?: number) => (number === undefined ? "–" : count(number));
 
 /** The columns of the list of namespaces, and the facts on the page of one. */
 export const FIGURES: Figure[] = [
     {
         label: "Entries",
-        of: (cache) => (
+        of: (summary) => (
             <Usage
                 label="Entries"
-                used={cache.entries}
-                limit={cache.maxEntries}
-                evicts={cache.evictable}
+                used={summary.entries}
+                limit={summary.maxEntries}
+                evicts={summary.evictable}
                 format={count}
             />
         ),
@@ -30,17 +29,16 @@ export const FIGURES: Figure[] = [
     {
         label: "Size",
         optional: true,
-        of: (cache) => (
-            <Usage label="Size" used={cache.bytes} limit={cache.maxBytes} evicts={cache.evictable} format={size} />
+        of: (summary) => (
+            <Usage
+                label="Size"
+                used={summary.bytes}
+                limit={summary.maxBytes}
+                evicts={summary.evictable}
+                format={size}
+            />
         ),
     },
-    {
-        label: "Hit rate",
-        of: ({ hits = 0, misses = 0 }) =>
-            hits + misses > 0 ? `${((100 * hits) / (hits + misses)).toFixed(1)}\u00a0%` : UNKNOWN,
-    },
-    { label: "Hits", optional: true, of: ({ hits }) => known(hits) },
-    { label: "Misses", optional: true, of: ({ misses }) => known(misses) },
     { label: "Evictions", of: ({ evictions }) => known(evictions) },
     { label: "Evictable", optional: true, of: ({ evictable }) => (evictable ? "yes" : "no") },
     {

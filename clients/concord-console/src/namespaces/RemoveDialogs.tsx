@@ -5,22 +5,24 @@ import { TextField } from "../ui/Field";
 import { entries, size, visible } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { Undoable } from "../value/Undoable";
-import { readableKey } from "./keys";
 import { ALL_KEYS } from "./namespaces";
 
-interface Props {
+/** Deletes all keys as a range: a path cannot carry every name, and the namespace must stay for the clients that use it. */
+export function ClearDialog({
+    summary,
+    isCache,
+    onClose,
+}: {
+    summary: Schemas["Namespace"];
     isCache: boolean;
     onClose: () => void;
-}
-
-/** Deletes all keys as a range: a path cannot carry every name, and the namespace must stay for the clients that use it. */
-export function ClearDialog({ cache, isCache, onClose }: Props & { cache: Schemas["Namespace"] }) {
-    const { namespace } = cache;
+}) {
+    const { namespace } = summary;
     const noun = isCache ? "cache" : "namespace";
     const [typed, setTyped] = useState("");
     async function run(header: WriteHeaders) {
         const answer = await body(api.DELETE("/v1/kv", { params: { query: { namespace, ...ALL_KEYS }, header } }));
-        const local = cache.subscribers ? " and all local values" : "";
+        const local = summary.subscribers ? " and all local values" : "";
         return `Removed ${entries((answer as Schemas["RangeDeleted"]).deleted)}${local} from ${namespace}.`;
     }
     return (
@@ -33,9 +35,9 @@ export function ClearDialog({ cache, isCache, onClose }: Props & { cache: Schema
             onClose={onClose}
         >
             <p>
-                This removes <strong>{entries(cache.entries)}</strong> ({size(cache.bytes)}) from{" "}
+                This removes <strong>{entries(summary.entries)}</strong> ({size(summary.bytes)}) from{" "}
                 <code>{visible(namespace)}</code> for all applications. The {noun} and its limits stay.
-                {!!cache.subscribers && " Each instance also drops its local values."}
+                {!!summary.subscribers && " Each instance also drops its local values."}
             </p>
             {isCache && (
                 <Notice kind="warn">
@@ -55,24 +57,16 @@ export function ClearDialog({ cache, isCache, onClose }: Props & { cache: Schema
     );
 }
 
-export function EvictDialog({ namespace, name, isCache, onClose }: Props & { namespace: string; name: string }) {
-    const { text, type } = isCache ? readableKey(name) : { text: name };
-    const action = isCache ? "Evict" : "Delete";
+export function DeleteDialog({ namespace, name, onClose }: { namespace: string; name: string; onClose: () => void }) {
     async function run(header: WriteHeaders) {
         const { response } = await api.DELETE("/v1/kv", { params: { query: { namespace, key: name }, header } });
         return response.headers.get("Concord-Deleted") === "0" ? "The entry was gone already." : "Removed the entry.";
     }
     return (
-        <ChangeDialog title={`${action} the key`} action={action} danger run={run} onClose={onClose}>
+        <ChangeDialog title="Delete the key" action="Delete" danger run={run} onClose={onClose}>
             <p>
-                This removes <code>{visible(text)}</code> {type && `(${type}) `}from <code>{visible(namespace)}</code>{" "}
-                for all applications.
+                This removes <code>{visible(name)}</code> from <code>{visible(namespace)}</code> for all applications.
             </p>
-            {isCache && (
-                <p class="muted">
-                    JCache listeners get a removal. No <code>CacheWriter</code> is called.
-                </p>
-            )}
             <Undoable place={{ namespace, key: name }} />
         </ChangeDialog>
     );

@@ -4,7 +4,6 @@ import { useState } from "preact/hooks";
 import type { Entry } from "../api/client";
 import { list } from "../api/entries";
 import { entriesAt } from "../entries/place";
-import { contains } from "../lists/page";
 import { Pager } from "../lists/Pager";
 import { SearchProgress, useSearch } from "../lists/search";
 import { usePermissions } from "../session/permissions";
@@ -15,14 +14,12 @@ import { Empty } from "../ui/Notice";
 import { href, useRoute } from "../ui/route";
 import { type Column, Table } from "../ui/Table";
 import { Relative } from "../ui/Time";
-import { readableKey } from "./keys";
-import { EvictDialog } from "./RemoveDialogs";
+import { DeleteDialog } from "./RemoveDialogs";
 
 const PAGE = 50;
 
 const columns: Column[] = [
     "Key",
-    ["Type", "optional"],
     ["Size", "number"],
     ["Written", "optional"],
     ["Expires", "optional"],
@@ -35,22 +32,19 @@ async function readKeys(namespace: string, from?: string) {
 }
 
 /** One page of the keys of a namespace, or those that a search finds. It loads no values. */
-export function KeyList({ namespace, isCache }: { namespace: string; isCache: boolean }) {
+export function KeyList({ namespace }: { namespace: string }) {
     const user = usePermissions();
     const filter = useRoute().get("filter");
-    const [evicting, setEvicting] = useState<string>();
+    const [deleting, setDeleting] = useState<string>();
 
     function row({ key, bytes = 0, lastModified, expires, lease }: Entry) {
-        const { text, type } = isCache ? readableKey(key) : { text: key };
-        const action = isCache ? "Evict" : "Delete";
         return (
             <tr key={key}>
                 <th scope="row">
-                    <a class="mono" href={entriesAt({ namespace, key })} title={key}>
-                        {visible(text)}
+                    <a class="mono" href={entriesAt({ namespace, key })}>
+                        {visible(key)}
                     </a>
                 </th>
-                <td class="optional muted nowrap">{type}</td>
                 <td class="number">{size(bytes)}</td>
                 <td class="optional muted">
                     <Relative at={lastModified} />
@@ -60,8 +54,8 @@ export function KeyList({ namespace, isCache }: { namespace: string; isCache: bo
                 </td>
                 <td class="actions">
                     {user.may("delete", namespace, { key }) && (
-                        <button class="quiet" aria-label={`${action} ${text}`} onClick={() => setEvicting(key)}>
-                            {action}
+                        <button class="quiet" aria-label={`Delete ${key}`} onClick={() => setDeleting(key)}>
+                            Delete
                         </button>
                     )}
                 </td>
@@ -84,14 +78,7 @@ export function KeyList({ namespace, isCache }: { namespace: string; isCache: bo
             ) : (
                 <Page namespace={namespace} table={table} />
             )}
-            {evicting && (
-                <EvictDialog
-                    isCache={isCache}
-                    namespace={namespace}
-                    name={evicting}
-                    onClose={() => setEvicting(undefined)}
-                />
-            )}
+            {deleting && <DeleteDialog namespace={namespace} name={deleting} onClose={() => setDeleting(undefined)} />}
         </>
     );
 }
@@ -113,30 +100,20 @@ function Page({ namespace, table }: Props) {
                     ) : (
                         <Empty title={from ? "There are no more keys" : "This namespace is empty"} />
                     )}
-                    <Pager next={next} addressOf={(from) => href("caches", { namespace, from })} />
+                    <Pager next={next} addressOf={(from) => href("namespaces", { namespace, from })} />
                 </>
             )}
         </Loaded>
     );
 }
 
-/** A key such as `Order("alice", 7)` is stored in another form, so a second search finds it by one `word`. */
-function Matches({ namespace, filter, word, table }: Props & { filter: string; word?: string }) {
+function Matches({ namespace, filter, table }: Props & { filter: string }) {
     const search = useSearch(
-        { namespace, prefix: "", search: word ?? filter },
+        { namespace, prefix: "", search: filter },
         ["", "s:", "i:", "l:"].map((tag) => tag + filter),
-        word ? ({ key }) => contains(readableKey(key).text, filter) : undefined,
     );
     if (search.data && !search.hasNextPage && search.found.length === 0) {
-        const longest = filter
-            .replace(/^[\w$]*[([{]/, "")
-            .match(/[\p{L}\p{N}_-]+/gu)
-            ?.sort((a, b) => b.length - a.length)[0];
-        return !word && longest && longest !== filter ? (
-            <Matches namespace={namespace} filter={filter} word={longest} table={table} />
-        ) : (
-            <Empty title={`No key or value contains “${filter}”`} />
-        );
+        return <Empty title={`No key or value contains “${filter}”`} />;
     }
     return (
         <Loaded query={search}>

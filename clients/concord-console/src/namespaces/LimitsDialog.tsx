@@ -68,7 +68,7 @@ export function LimitsDialog({ existing, onClose }: { existing?: Namespace; onCl
             check={check}
             run={run}
             onClose={onClose}
-            onDone={() => go(href("caches", { namespace }))}
+            onDone={() => !existing && go(href("namespaces", { namespace }))}
         >
             {!existing && <TextField label="Name" autofocus value={name} onInput={setName} />}
             <div class="fields">
@@ -77,7 +77,7 @@ export function LimitsDialog({ existing, onClose }: { existing?: Namespace; onCl
             </div>
             <TextField
                 label="Default time to live"
-                hint="Such as 30m or 7d. It applies to later writes."
+                hint="Such as 30m or 7d. It applies to later writes that have no time to live of their own."
                 {...field("ttl")}
             />
             <Field label="When it is full">

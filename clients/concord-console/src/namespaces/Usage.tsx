@@ -1,4 +1,4 @@
-import "./caches.css";
+import "./namespaces.css";
 
 interface Props {
     label: string;
