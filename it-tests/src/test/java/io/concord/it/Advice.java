@@ -17,8 +17,11 @@ final class Advice {
     private static final Pattern COMMAND = Pattern.compile("`((?:" + PROGRAMS + ") [^`]+)`");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```.*?^```$");
 
-    /** Commands that {@link DevCommandIT}, {@link ManualCommandsIT} and {@link ArchiveIT} run. */
-    private static final Pattern FOR_DEVELOPMENT = Pattern.compile("bin/concord (dev|server)\\b.*");
+    /** Commands that start servers of their own. {@link DevCommandIT}, {@link ManualCommandsIT} and {@link ArchiveIT} run them. */
+    private static final Pattern FOR_DEVELOPMENT = Pattern.compile(".*\\bconcord(?:\\S*\\.jar)? (?:dev|server)\\b.*");
+
+    /** The beginning of a command, which the reader has to complete. */
+    private static final Pattern FRAGMENT = Pattern.compile("java -jar|.*….*");
 
     private static final Pattern FOR_KUBERNETES = Pattern.compile("kubectl .*");
 
@@ -52,6 +55,7 @@ final class Advice {
         return COMMAND.matcher(BLOCK.matcher(text).replaceAll(""))
                 .results()
                 .map(match -> match.group(1).replaceAll("\\s+", " "))
+                .filter(FRAGMENT.asMatchPredicate().negate())
                 .toList();
     }
 }

@@ -213,6 +213,7 @@ class KubernetesRunbookIT {
                 }
             }
             case "delete node" -> assertThat(command).containsExactly("delete", "node", "machine-of-concord-0");
+            case "get --raw" -> assertThat(command.get(2)).isIn("/.well-known/openid-configuration", "/openid/v1/jwks");
             case "get configmap" -> assertThat(command).endsWith("--output", "yaml");
             case "describe pod", "logs concord-0" ->
                 assertThat(pods.address("concord-0")).isNotEmpty();

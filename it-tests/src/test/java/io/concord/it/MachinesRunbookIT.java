@@ -241,17 +241,12 @@ class MachinesRunbookIT {
     /** Makes a backup with the documented line for cron and the installed command; returns the backup's file. */
     private String backUp(OperatorShell shell) throws IOException {
         var document = Files.readString(Runbook.file("docs/operations/backup.md"));
-        var directory = Files.createDirectories(root.resolve("backups"));
+        Files.createDirectories(machine("n1").path("/var/backups/concord"));
         var cron = CRON.matcher(document);
         assertThat(cron.find()).isTrue();
-        var nightly = operatorOf(shell).replace("/var/backups/concord", directory.toString());
-        var made = Client.json(nightly.run(cron.group(1)));
+        var made = Client.json(shell.run(cron.group(1)));
 
         return made.getString("file");
-    }
-
-    private static OperatorShell operatorOf(OperatorShell shell) {
-        return shell.in(Clusters.projectHome());
     }
 
     private void upgrade(OperatorShell shell) throws IOException {

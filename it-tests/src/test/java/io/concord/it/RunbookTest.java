@@ -95,6 +95,13 @@ class RunbookTest {
     }
 
     @Test
+    void machines_run_neither_fragments_nor_commands_that_start_other_servers() throws IOException {
+        assertThat(Advice.in("Use `java -jar`: write `java -jar …`.")).isEmpty();
+        assertThat(Advice.forMachines())
+                .noneMatch(command -> command.contains("concord dev") || command.contains("concord server"));
+    }
+
+    @Test
     void each_inline_command_is_run_in_one_place() throws IOException {
         assertThat(Advice.forKubernetes()).hasSizeGreaterThan(3).doesNotContainAnyElementsOf(Advice.forMachines());
         assertThat(Advice.forMachines())

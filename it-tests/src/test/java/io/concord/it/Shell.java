@@ -17,8 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Runs commands as an operator does. Their environment has access to the tests' cluster only. */
@@ -65,10 +67,11 @@ public record Shell(Map<String, String> environment) {
         Ended await(Duration timeout) throws IOException {
             try {
                 if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
-                    process.destroyForcibly();
+                    stop();
                     throw new IllegalStateException("still running: " + line + "\n" + Files.readString(err));
                 }
             } catch (InterruptedException e) {
+                stop();
                 Thread.currentThread().interrupt();
                 throw new IOException(e);
             }
@@ -76,6 +79,17 @@ public record Shell(Map<String, String> environment) {
                     process.exitValue(),
                     Files.readString(out, StandardCharsets.UTF_8),
                     Files.readString(err, StandardCharsets.UTF_8));
+        }
+
+        /** Stops the command and its descendants. SIGTERM comes first, so that a command can stop the servers that it has detached. */
+        private void stop() {
+            var all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                    .toList();
+            all.forEach(ProcessHandle::destroy);
+            CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                    .completeOnTimeout(null, 1, TimeUnit.MINUTES)
+                    .join();
+            all.forEach(ProcessHandle::destroyForcibly);
         }
     }
 

@@ -19,7 +19,13 @@ final class SystemdMachine implements AutoCloseable {
     private static final Pattern SETTING = Pattern.compile("^(\\w+)=(.*)$", Pattern.MULTILINE);
     private static final Pattern VARIABLE = Pattern.compile("^([A-Z][A-Z0-9_]*)=(.*)$", Pattern.MULTILINE);
     private static final List<String> OWN_PLACES = List.of(
-            "/opt/concord", "/etc/concord", "/etc/systemd", "/usr/local/bin", "/var/lib/concord", "/var/log/concord");
+            "/opt/concord",
+            "/etc/concord",
+            "/etc/systemd",
+            "/usr/local/bin",
+            "/var/lib/concord",
+            "/var/log/concord",
+            "/var/backups");
     private static final String UNIT = "/etc/systemd/system/concord.service";
 
     private final NodeLayout node;
