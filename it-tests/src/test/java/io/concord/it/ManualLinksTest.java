@@ -85,7 +85,7 @@ class ManualLinksTest {
         return text.contains(part) ? pattern.matcher(text).results().toList() : List.of();
     }
 
-    private static List<Path> files(Path folder) throws IOException {
+    static List<Path> files(Path folder) throws IOException {
         var found = new ArrayList<Path>();
         try (var children = Files.newDirectoryStream(folder)) {
             for (var child : children) {

@@ -1,0 +1,41 @@
+name: Long tests
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      groups: ${{ steps.list.outputs.groups }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "groups=$(.ci/long | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+  test:
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        group: ${{ fromJSON(needs.list.outputs.groups) }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # Tests build earlier releases from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: .ci/long ${{ matrix.group }}
+        timeout-minutes: 45
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports-${{ matrix.group }}
+          path: '**/target/*-reports'
