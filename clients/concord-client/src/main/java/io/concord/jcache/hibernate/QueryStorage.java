@@ -23,6 +23,11 @@ final class QueryStorage extends RegionStorage {
     /** The stamp after the opening. Hibernate creates a named region within the first transaction that uses it. */
     private final CompletableFuture<Long> opened;
 
+    private volatile Cleared cleared = new Cleared(-1, 0);
+
+    /** The last clear in this JVM. The transaction that has asked for it may still cache its later queries. */
+    private record Cleared(long threadId, long stamp) {}
+
     QueryStorage(RegionCache region, RegionCache tables) {
         super(region);
         this.tables = tables;
@@ -32,6 +37,23 @@ final class QueryStorage extends RegionStorage {
                 .open()
                 .handle((open, failure) -> connection.stamp())
                 .toCompletableFuture();
+    }
+
+    @Override
+    public void evictData() {
+        super.evictData();
+        cleared = new Cleared(threadId(), connection.stamp());
+    }
+
+    // Justification: the replacement needs Java 19.
+    @SuppressWarnings("deprecation")
+    private static long threadId() {
+        return Thread.currentThread().getId();
+    }
+
+    private long stampOfFill(Start start) {
+        var last = cleared;
+        return Math.max(start.stamp(), last.threadId() == threadId() ? last.stamp() : opened.getNow(0L));
     }
 
     private Object key(Object key) {
@@ -111,7 +133,7 @@ final class QueryStorage extends RegionStorage {
                 connection.clusterStamp(marks.stampFor(start)),
                 Stream.concat(marks.marked().stream(), uncommitted).toArray(String[]::new)
             };
-            region.store(key(key), entry, null, Math.max(start.stamp(), opened.getNow(0L)));
+            region.store(key(key), entry, null, stampOfFill(start));
         }
     }
 }
