@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/operations/troubleshooting.md says what to do about each alert.
+# Alert rules for Prometheus. docs/reference/alerts.md says what to do about each alert.
 # If one Prometheus monitors several clusters, give each its own label 'concord_cluster'. Otherwise a healthy cluster hides a
 # failed one.
 groups:

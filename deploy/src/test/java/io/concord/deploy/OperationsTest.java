@@ -24,7 +24,8 @@ class OperationsTest {
             "docs/operations/machines.md",
             "docs/operations/containers.md",
             "docs/operations/kubernetes.md",
-            "docs/operations/troubleshooting.md");
+            "docs/operations/troubleshooting.md",
+            "docs/reference/alerts.md");
     private static final Pattern FILE = Pattern.compile("(?<![\\w/.])(?:bin|clients|deploy|liberty-config)/[\\w./-]+");
     private static final Pattern REQUEST = Pattern.compile("(?:-X (\\w+) )?\\S*?(/(?:v1|health)/[\\w/.-]+)");
     private static final Pattern MADE = Pattern.compile(

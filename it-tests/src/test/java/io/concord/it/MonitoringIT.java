@@ -161,7 +161,7 @@ class MonitoringIT {
         var alerts =
                 rules().stream().map(rule -> String.valueOf(rule.get("alert"))).toList();
         var runbook = Pattern.compile("^\\| \\[?`?(Concord[A-Z]\\w+)", Pattern.MULTILINE)
-                .matcher(Files.readString(file("docs/operations/troubleshooting.md")))
+                .matcher(Files.readString(file("docs/reference/alerts.md")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();
