@@ -113,8 +113,8 @@ final class CallChanges {
             group.settle((policy, rounds) -> DONE);
             throw outage;
         }
-        var awaited =
-                group.settle((policy, rounds) -> policy instanceof Reach reach ? reach.awaited(rounds, false) : rounds);
+        var awaited = group.settle(
+                (policy, rounds) -> policy instanceof FailurePolicy own ? own.awaited(rounds, false) : rounds);
         if (call.isAsynchronous()) {
             return delayResult(awaited, write);
         }

@@ -23,8 +23,8 @@ final class CallerContext {
     private static final String DECORATOR_FIELD = "taskDecorator";
 
     private final SingletonSupplier<List<TaskDecorator>> found;
-    private final Skipped failures =
-            new Skipped("a TaskDecorator has failed, so a cached method may lack its context", System::nanoTime);
+    private final SkippedOperations failures = new SkippedOperations(
+            "a TaskDecorator has failed, so a cached method may lack its context", System::nanoTime);
 
     CallerContext(@Nullable BeanFactory beans) {
         found = SingletonSupplier.of(() -> find(beans));

@@ -45,7 +45,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     }
 
     private void afterCommit(String what, Runnable change, Runnable ifUnknown) {
-        var transaction = Reach.currentTransaction();
+        var transaction = FailurePolicy.currentTransaction();
         if (transaction == null || !Transactions.isManagedBySpring()) {
             change.run();
             return;

@@ -109,7 +109,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     public void afterSingletonsInstantiated() {
         if (beans instanceof ConfigurableListableBeanFactory all) {
             ConcordCachePostProcessor.surroundAll(all);
-            if (Reach.HAS_TRANSACTIONS && Transactions.HAS_JTA) {
+            if (FailurePolicy.HAS_TRANSACTIONS && Transactions.HAS_JTA) {
                 JtaTransactions.watchAll(all);
             }
         }
@@ -183,7 +183,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
      * @param tag 1 to 128 bytes of UTF-8
      */
     public void evictTag(String tag) {
-        var transaction = Reach.currentTransaction();
+        var transaction = FailurePolicy.currentTransaction();
         if (transaction != null && isTransactionAware() && Transactions.isManagedBySpring()) {
             evictAtEnd(transaction, tag, false);
         } else {
@@ -196,7 +196,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
      * entries.
      */
     public long invalidateTag(String tag) {
-        var transaction = Reach.currentTransaction();
+        var transaction = FailurePolicy.currentTransaction();
         if (transaction != null) {
             evictAtEnd(transaction, tag, true);
         }

@@ -63,7 +63,7 @@ public final class ConcordCachePostProcessor
         if (bean instanceof Advisor advisor) {
             surround(advisor, beans);
         }
-        if (Reach.HAS_TRANSACTIONS && Transactions.HAS_JTA) {
+        if (FailurePolicy.HAS_TRANSACTIONS && Transactions.HAS_JTA) {
             JtaTransactions.watch(bean);
         }
         if (bean instanceof JCacheCacheManager given

@@ -36,7 +36,7 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
 public class ConcordSpringCache extends AbstractValueAdaptingCache {
     private final ConcordCache<Object, Object> cache;
     private final CacheSettings settings;
-    private final Reach reach;
+    private final FailurePolicy policy;
     private final CachedResults results;
     private final Executor continuations;
     private final Retrievals retrievals;
@@ -61,11 +61,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         super(settings.allowNullValues());
         this.cache = cache;
         this.settings = settings;
-        this.reach = new Reach(cache, settings, outage, given.tagResolver());
-        this.results = cache.results(reach);
+        this.policy = new FailurePolicy(cache, settings, outage, given.tagResolver());
+        this.results = cache.results(policy);
         this.continuations = given.continuations();
-        this.puts = new Puts(this, results, reach, directMisses);
-        this.retrievals = new Retrievals(this, results, reach, continuations);
+        this.puts = new Puts(this, results, policy, directMisses);
+        this.retrievals = new Retrievals(this, results, policy, continuations);
     }
 
     @Override
@@ -90,21 +90,21 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     /** Returns how many changes failed after their transaction had committed. Each of them is logged. */
     public final long getFailuresAfterCommit() {
-        return reach.failuresAfterCommit.get();
+        return policy.failuresAfterCommit.get();
     }
 
     /** Returns how many operations were skipped because their key cannot be stored. */
     public final long getUnsupportedKeys() {
-        return reach.unsupportedKeys.count();
+        return policy.unsupportedKeys.count();
     }
 
     /** Returns how many results were not stored, for example because the cache was full. */
     public final long getUnstoredResults() {
-        return reach.unstoredResults.count();
+        return policy.unstoredResults.count();
     }
 
     final void failedAfterCommit(String what, Throwable failure) {
-        reach.failedAfterCommit(what, failure);
+        policy.failedAfterCommit(what, failure);
     }
 
     final CachedResults results() {
@@ -161,7 +161,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @SuppressWarnings("CatchingUnchecked")
     private Object loaded(Callable<?> loader) {
         try {
-            return toStoreValue(Loading.during(loader::call));
+            return toStoreValue(LoadingThreads.during(loader::call));
         } catch (Throwable e) {
             throw new LoadFailure(e);
         }
@@ -185,7 +185,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
             unwrapped.check(getName());
         }
         Supplier<CompletionStage<Object>> loader = () -> CompletableFuture.completedFuture(valueLoader)
-                .thenCompose(body -> Objects.requireNonNull(Loading.during(body::get)))
+                .thenCompose(body -> Objects.requireNonNull(LoadingThreads.during(body::get)))
                 .<Object>thenApply(this::toStoreValue)
                 .exceptionallyCompose(
                         failure -> CompletableFuture.failedFuture(new LoadFailure(Stages.cause(failure))));
@@ -209,7 +209,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     /** Decides now whether a put is a load or a change. A delayed put stores the key and the value as they are now. */
     final Runnable preparePut(Object key, @Nullable Object value) {
-        return preparePut(key, value, Reach.currentTransaction() != null);
+        return preparePut(key, value, FailurePolicy.currentTransaction() != null);
     }
 
     private Runnable preparePut(Object key, @Nullable Object value, boolean delayed) {
@@ -232,7 +232,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
      */
     public void putTagged(Object key, @Nullable Object value, Set<String> tags) {
         directMisses.take(key);
-        Stages.await(reach.awaited(results.put(key, storable(key, value), tags), false));
+        Stages.await(policy.awaited(results.put(key, storable(key, value), tags), false));
     }
 
     /** Fails while the cluster is unavailable, whatever the settings: only the cluster can tell that no other value is stored. */
@@ -281,10 +281,10 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
             Supplier<CompletionStage<?>> write,
             boolean immediately,
             BiConsumer<CacheErrorHandler, RuntimeException> report) {
-        Supplier<CompletionStage<Boolean>> start = () -> reach.awaited(write.get(), immediately);
+        Supplier<CompletionStage<Boolean>> start = () -> policy.awaited(write.get(), immediately);
         var call = MethodCall.current();
         // The end of a transaction repeats its changes together.
-        if (call == null || (!call.isAsynchronous() && Reach.currentTransaction() != null)) {
+        if (call == null || (!call.isAsynchronous() && FailurePolicy.currentTransaction() != null)) {
             return Stages.await(start.get());
         }
         var blocks = call.isAsynchronous() && Retrievals.waitsForCluster(call);

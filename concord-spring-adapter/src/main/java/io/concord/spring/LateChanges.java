@@ -13,7 +13,7 @@ final class LateChanges {
 
     /** Call this on the thread that runs the method. */
     void join(MethodCall call) {
-        var transaction = Reach.currentTransaction();
+        var transaction = FailurePolicy.currentTransaction();
         if (transaction != null) {
             rolledBack = Transactions.isOuterRollbackOnly();
             var work = call.work();
@@ -30,6 +30,6 @@ final class LateChanges {
     /** Returns whether a value must not be stored, because its transaction cannot commit and would not remove it. */
     static boolean isUncommitted(@Nullable MethodCall call) {
         return (call != null && call.isAsynchronous() && call.asynchronous().lateChanges().rolledBack)
-                || (Reach.HAS_TRANSACTIONS && Transactions.isOuterRollbackOnly());
+                || (FailurePolicy.HAS_TRANSACTIONS && Transactions.isOuterRollbackOnly());
     }
 }

@@ -146,7 +146,7 @@ final class MethodCall implements MethodInvocation {
     @Nullable Object runBody() throws Throwable {
         var before = enter(null);
         try {
-            return storesResult() ? Loading.during(invocation::proceed) : invocation.proceed();
+            return storesResult() ? LoadingThreads.during(invocation::proceed) : invocation.proceed();
         } finally {
             CURRENT.set(before);
         }
@@ -154,7 +154,9 @@ final class MethodCall implements MethodInvocation {
 
     /** Marks the beginning of the puts, which a decorator may delay until the caller's commit. */
     void beforePuts(@Nullable Object value) {
-        if (Reach.HAS_TRANSACTIONS && isOnCallersThread() && (misses != null || CachedMethod.hasCachePut(this))) {
+        if (FailurePolicy.HAS_TRANSACTIONS
+                && isOnCallersThread()
+                && (misses != null || CachedMethod.hasCachePut(this))) {
             delayed = DelayedPuts.begin(value);
         }
     }

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Turns Spring's put into a load or a change, with the key of the call and the value that the method has returned. */
-record Puts(ConcordSpringCache cache, CachedResults results, Reach reach, DirectMisses directMisses) {
+record Puts(ConcordSpringCache cache, CachedResults results, FailurePolicy policy, DirectMisses directMisses) {
     private interface Write extends BiFunction<Object, Object, CompletionStage<?>> {}
 
     /** Returns the start of the write. */
@@ -33,7 +33,7 @@ record Puts(ConcordSpringCache cache, CachedResults results, Reach reach, Direct
             if (keyThen != null && !raced && (value == null || valueThen != null)) {
                 return write.apply(keyThen, cache.storable(keyThen, valueThen));
             }
-            reach.notStored(
+            policy.notStored(
                     new IllegalStateException("an argument or the result was changed before it could be stored"));
             return keyThen == null || isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
         };
@@ -54,12 +54,12 @@ record Puts(ConcordSpringCache cache, CachedResults results, Reach reach, Direct
     private Write ofMethod(MethodCall call, MethodCall.@Nullable Miss miss) {
         if (miss == null) {
             // Only the result of a current call must come back equal.
-            return (key, value) -> reach.tolerating(
+            return (key, value) -> policy.tolerating(
                     MethodCall.during(call, () -> results.put(key, value, Set.of())), RuntimeException.class);
         }
         if (CachedMethod.hasCachePut(call)) {
             return (key, value) ->
-                    reach.tolerating(results.fillOrEvict(key, value, miss.stamp()), RuntimeException.class);
+                    policy.tolerating(results.fillOrEvict(key, value, miss.stamp()), RuntimeException.class);
         }
         // The stamp of another cluster proves nothing.
         var manager = cache.getNativeCache().getCacheManager();
@@ -74,9 +74,9 @@ record Puts(ConcordSpringCache cache, CachedResults results, Reach reach, Direct
         }
         return (key, value) -> {
             var put = stamp.isPresent()
-                    ? reach.tolerating(results.fillOrEvict(key, value, stamp.getAsLong()), RefusedException.class)
+                    ? policy.tolerating(results.fillOrEvict(key, value, stamp.getAsLong()), RefusedException.class)
                     : results.put(key, value, Set.of());
-            return value instanceof Throwable ? reach.tolerating(put, RuntimeException.class) : put;
+            return value instanceof Throwable ? policy.tolerating(put, RuntimeException.class) : put;
         };
     }
 }

@@ -53,7 +53,7 @@ final class ReactiveCalls {
     private static Flux<Object> loading(Publisher<Object> body, MethodCall call) {
         var source = Flux.from(body);
         return call.storesResult()
-                ? Flux.from(subscriber -> Loading.during(() -> source.subscribeWith(subscriber)))
+                ? Flux.from(subscriber -> LoadingThreads.during(() -> source.subscribeWith(subscriber)))
                 : source;
     }
 
@@ -72,7 +72,7 @@ final class ReactiveCalls {
         if (adapter == null) {
             return result;
         }
-        var joined = Reach.HAS_TRANSACTIONS ? ReactiveTransactions.join(call) : Mono.empty();
+        var joined = FailurePolicy.HAS_TRANSACTIONS ? ReactiveTransactions.join(call) : Mono.empty();
         var written = Mono.defer(() -> Mono.fromFuture(call.asynchronous().takeWrites(), true))
                 .then(Mono.empty());
         var cached = bounded(Flux.from(adapter.toPublisher(result)), call, null).doOnEach(signal -> call.afterPuts());

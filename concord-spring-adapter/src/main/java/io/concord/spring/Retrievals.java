@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Retrievals {
     private final ConcordSpringCache cache;
     private final CachedResults results;
-    private final Reach reach;
+    private final FailurePolicy policy;
     private final Executor continuations;
 
     /** Loads whose future is incomplete. Their thread must not wait for them, because it may be the one to complete them. */
@@ -23,17 +23,17 @@ final class Retrievals {
 
     private record Begun(Thread thread, int keyHash) {}
 
-    Retrievals(ConcordSpringCache cache, CachedResults results, Reach reach, Executor continuations) {
+    Retrievals(ConcordSpringCache cache, CachedResults results, FailurePolicy policy, Executor continuations) {
         this.cache = cache;
         this.results = results;
-        this.reach = reach;
+        this.policy = policy;
         this.continuations = continuations;
     }
 
     /** Returns whether this thread waits for the cluster, and runs the method itself even with shared values. */
     static boolean waitsForCluster(@Nullable MethodCall call) {
         return (call == null || call.isOnCallersThread())
-                && (Reach.currentTransaction() != null || (call != null && CachedMethod.isOfAsync(call)));
+                && (FailurePolicy.currentTransaction() != null || (call != null && CachedMethod.isOfAsync(call)));
     }
 
     /** Completes with the stored value or null. Returns null for a method's miss that is known at once, as Spring allows. */
@@ -155,13 +155,13 @@ final class Retrievals {
 
     /** Covers a load that ends on another thread, and may use data of this thread's transaction. */
     private void evictAtRollback(Supplier<@Nullable Object> key) {
-        var transaction = Reach.currentTransaction();
+        var transaction = FailurePolicy.currentTransaction();
         if (transaction != null) {
             transaction.atEnd(
                     key,
                     outcome -> outcome == CacheTransaction.Outcome.COMMITTED
                             ? CompletableFuture.completedFuture(outcome)
-                            : reach.atTransactionEnd(evict(key)));
+                            : policy.atTransactionEnd(evict(key)));
         }
     }
 

@@ -69,7 +69,7 @@ class UnsupportedKeysTest {
     void the_log_names_the_setting_that_a_key_lacks() {
         var cache = cache(CacheSettings.DEFAULTS);
 
-        try (var log = new LogLines(Skipped.class)) {
+        try (var log = new LogLines(SkippedOperations.class)) {
             cache.evict(Fallback.MISS);
 
             assertThat(log.lines())
@@ -82,9 +82,9 @@ class UnsupportedKeysTest {
     @Test
     void the_reason_is_logged_once_a_minute() {
         var now = new AtomicLong();
-        var keys = new Skipped("cache 'books': a call is not cached", now::get);
+        var keys = new SkippedOperations("cache 'books': a call is not cached", now::get);
 
-        try (var log = new LogLines(Skipped.class)) {
+        try (var log = new LogLines(SkippedOperations.class)) {
             keys.record(new UnsupportedKeyException("first"));
             now.addAndGet(Duration.ofSeconds(59).toNanos());
             keys.record(new UnsupportedKeyException("second"));

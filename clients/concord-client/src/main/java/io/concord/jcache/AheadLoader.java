@@ -3,7 +3,7 @@ package io.concord.jcache;
 import io.concord.jcache.operation.CacheWiring;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.CallerThread;
-import io.concord.jcache.operation.Loading;
+import io.concord.jcache.operation.Preloads;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +81,7 @@ final class AheadLoader<K, V> implements AutoCloseable {
     private void load(Set<K> keys, boolean replaceExisting, @Nullable CompletionListener listener) {
         try {
             var caller = new CallerThread(steps);
-            caller.await(new Loading<>(new Call<>(wiring, caller)).loadAll(keys, replaceExisting));
+            caller.await(new Preloads<>(new Call<>(wiring, caller)).loadAll(keys, replaceExisting));
         } catch (RuntimeException | Error e) {
             failed(listener, e instanceof CacheException known ? known : new CacheLoaderException(e));
             return;

@@ -122,7 +122,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     @Override
     public Optional<VersionedValue<V>> getVersioned(K key) {
-        return versioned(await(call -> new Reads<>(call).getStored(key)));
+        return versioned(await(call -> new Reads<>(call).readStored(key)));
     }
 
     @Override
@@ -142,7 +142,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     @Override
     public CompletionStage<Optional<VersionedValue<V>>> getVersionedAsync(K key) {
-        return new Reads<>(background()).getStored(key).thenApply(ClusteredCache::versioned);
+        return new Reads<>(background()).readStored(key).thenApply(ClusteredCache::versioned);
     }
 
     @Override
@@ -152,7 +152,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     @Override
     public CompletionStage<V> getAsync(K key) {
-        return new Reads<>(background()).get(key).thenApply(EntryState::value);
+        return new Reads<>(background()).read(key).thenApply(EntryState::value);
     }
 
     @Override

@@ -14,8 +14,8 @@ import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.operation.LocalReads;
 import io.concord.jcache.operation.ResultEntries;
 import io.concord.jcache.result.ResultState;
-import io.concord.jcache.result.ResultStore.Filled;
-import io.concord.jcache.result.ResultStore.Look;
+import io.concord.jcache.result.ResultStore.FillResult;
+import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
 import io.concord.jcache.result.Scope;
 import java.lang.reflect.Type;
@@ -80,7 +80,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     }
 
     @Nullable Object localHit(Object key) {
-        return skipsCopies() ? null : local.get(entries.stored(key), settled, checkedType);
+        return skipsCopies() ? null : local.read(entries.stored(key), settled, checkedType);
     }
 
     private boolean skipsCopies() {
@@ -143,7 +143,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         var slot = readable(key, caller);
         return slot == null
                 ? CompletableFuture.completedFuture(null)
-                : state.get(slot).thenApply(Look::value);
+                : state.read(slot).thenApply(ReadResult::value);
     }
 
     private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> untimed) {
@@ -155,7 +155,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         }
         return slot == null
                 ? CompletableFuture.completedFuture(loader).thenComposeAsync(Supplier::get, caller)
-                : state.get(slot, loader);
+                : state.readOrLoad(slot, loader);
     }
 
     /** Returns null if the key cannot be stored and that counts as a miss. */
@@ -247,7 +247,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         var tags = policy.tags(key, value);
         try {
             var slot = slotToCreate(key);
-            return state.create(slot, () -> create(slot, value, tags)).thenApply(Filled::existing);
+            return state.create(slot, () -> create(slot, value, tags)).thenApply(FillResult::existing);
         } catch (UnsupportedKeyException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -258,24 +258,24 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         return entries.slot(key, entries.name(key), steps, policy.resultType());
     }
 
-    CompletionStage<Filled> create(Slot slot, Object value, Set<String> tags) {
+    CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags) {
         return create(slot, value, tags, false);
     }
 
-    private CompletionStage<Filled> create(Slot slot, Object value, Set<String> tags, boolean undecodable) {
+    private CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags, boolean undecodable) {
         var key = entries.stored(slot.key());
         var created = undecodable
                 ? cache.putIfAbsentOrUndecodableAsync(key, value, tags)
                 : cache.putIfAbsentTaggedAsync(key, value, tags);
-        return created.thenCompose(
-                done -> done ? CompletableFuture.completedFuture(new Filled(true, null)) : existing(slot, value, tags));
+        return created.thenCompose(done ->
+                done ? CompletableFuture.completedFuture(new FillResult(true, null)) : existing(slot, value, tags));
     }
 
-    private CompletionStage<Filled> existing(Slot slot, Object value, Set<String> tags) {
+    private CompletionStage<FillResult> existing(Slot slot, Object value, Set<String> tags) {
         return slot.read()
-                .thenCompose(look -> look.value() == null
+                .thenCompose(readResult -> readResult.value() == null
                         ? create(slot, value, tags, false)
-                        : CompletableFuture.completedFuture(new Filled(false, look.value())))
+                        : CompletableFuture.completedFuture(new FillResult(false, readResult.value())))
                 .exceptionallyCompose(
                         failure -> failure.getCause() instanceof UndecodableException cause && policy.isMiss(cause)
                                 ? create(slot, value, tags, true)

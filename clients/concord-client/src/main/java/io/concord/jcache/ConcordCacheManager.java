@@ -17,8 +17,8 @@ import io.concord.jcache.near.Borrower;
 import io.concord.jcache.near.NearCache;
 import io.concord.jcache.operation.BulkRemovals;
 import io.concord.jcache.operation.CallerThread;
+import io.concord.jcache.result.EvictionRetries;
 import io.concord.jcache.result.GroupedChanges;
-import io.concord.jcache.result.Resends;
 import io.concord.jcache.setup.SetupResolver;
 import io.concord.spi.EmbeddedLink;
 import java.lang.ref.WeakReference;
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
-    final Resends resends = new Resends();
+    final EvictionRetries evictionRetries = new EvictionRetries();
     final Subscriber subscriber;
     private final ConcordCachingProvider provider;
     private final URI uri;

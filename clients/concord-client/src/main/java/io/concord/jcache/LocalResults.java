@@ -8,7 +8,7 @@ import io.concord.jcache.management.CacheStatistics;
 import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.ResultEntries;
 import io.concord.jcache.result.ResultState;
-import io.concord.jcache.result.ResultStore.Filled;
+import io.concord.jcache.result.ResultStore.FillResult;
 import io.concord.jcache.result.ResultStore.Slot;
 import java.util.List;
 import java.util.Objects;
@@ -52,7 +52,7 @@ final class LocalResults extends ClusteredResults {
 
     @Override
     public @Nullable Object get(Object key) {
-        var value = values.peek(key, state, ABSENT);
+        var value = values.readFromMemory(key, state, ABSENT);
         if (value == ABSENT) {
             statistics.localMiss();
             return null;
@@ -62,7 +62,7 @@ final class LocalResults extends ClusteredResults {
 
     @Override
     @Nullable Object localHit(Object key) {
-        return isLocal() ? values.peek(key, state, null) : super.localHit(key);
+        return isLocal() ? values.readFromMemory(key, state, null) : super.localHit(key);
     }
 
     @Override
@@ -101,13 +101,14 @@ final class LocalResults extends ClusteredResults {
     }
 
     @Override
-    CompletionStage<Filled> create(Slot slot, Object value, Set<String> tags) {
+    CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags) {
         if (!(slot instanceof LocalSlot local)) {
             return super.create(slot, value, tags);
         }
         return values.whenValid()
                 .thenCompose(valid -> isLocal()
-                        ? CompletableFuture.completedFuture(valid ? local.create(value, tags) : new Filled(false, null))
+                        ? CompletableFuture.completedFuture(
+                                valid ? local.create(value, tags) : new FillResult(false, null))
                         : super.create(slot, value, tags));
     }
 

@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.transport.Timer;
+import io.concord.transport.runtime.Timer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

@@ -37,7 +37,7 @@ final class ResultsFactory {
                     mode.onUnavailable() == OnUnavailable.STALE);
             var activity = cache.open().wiring().statistics().activity();
             activity.answerWith(new LocalSearch(values, activity)::answer);
-            return new LocalResults(cache, entries, values, new ResultState(values, policy, manager.resends));
+            return new LocalResults(cache, entries, values, new ResultState(values, policy, manager.evictionRetries));
         }
         if (mode.isLocal()) {
             System.getLogger(ResultsFactory.class.getName())
@@ -46,7 +46,7 @@ final class ResultsFactory {
                             "values=local has no effect on cache '" + cache.getName()
                                     + "': it has a loader or a writer");
         }
-        return new ClusteredResults(cache, entries, new ResultState(entries, policy, manager.resends));
+        return new ClusteredResults(cache, entries, new ResultState(entries, policy, manager.evictionRetries));
     }
 
     private synchronized Subscription subscription(OpenCache<?, ?> open) {

@@ -43,8 +43,10 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
 
     @Override
     public V get(K key) {
-        var local = open.local().get(key);
-        return local != null ? local : await(call -> new Reads<>(call).get(key)).value();
+        var local = open.local().read(key);
+        return local != null
+                ? local
+                : await(call -> new Reads<>(call).read(key)).value();
     }
 
     @Override

@@ -19,7 +19,7 @@ final class AnswerLimit {
 
     private AnswerLimit() {}
 
-    static long bytesOf(List<Pending> operations) {
+    static long bytesOf(List<PendingOperation> operations) {
         long bytes = FRAME_BYTES;
         var reads = false;
         var writes = false;

@@ -4,6 +4,7 @@ import io.concord.core.operation.DataOutcome;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchResponse;
 import io.concord.settings.TransportSettings;
+import io.concord.transport.runtime.TransportEnvironment;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,7 @@ final class Attempts {
         }
         int attempts = operations.stream()
                 .filter(pending -> !pending.isDone())
-                .mapToInt(Pending::attempts)
+                .mapToInt(PendingOperation::attempts)
                 .max()
                 .orElse(1);
         return failover.pauseNanos(attempts);
@@ -186,7 +187,7 @@ final class Attempts {
     }
 
     /** Asks the other endpoints before an operation is refused. If they do not serve now, pauses between the attempts. */
-    private Verdict refusedHere(Pending pending, Answer.Refused refused, URI endpoint) {
+    private Verdict refusedHere(PendingOperation pending, Answer.Refused refused, URI endpoint) {
         var refusals = pending.refusals();
         boolean isFirst = refusals.add(endpoint);
         return failover.areFinal(refusals, refusals::contains)
@@ -194,7 +195,7 @@ final class Attempts {
                 : new Verdict.Again(refused.code(), false, isFirst);
     }
 
-    private static List<Verdict> each(Batch batch, Function<Pending, Verdict> judge) {
+    private static List<Verdict> each(Batch batch, Function<PendingOperation, Verdict> judge) {
         return batch.operations().stream().map(judge).toList();
     }
 

@@ -20,7 +20,7 @@ final class Batch {
     private final Endpoint endpoint;
     private final int operationsMax;
     private final long bytesMax;
-    private final List<Pending> operations = new ArrayList<>();
+    private final List<PendingOperation> operations = new ArrayList<>();
     private final List<OperationQueue.Lane> lanes = new ArrayList<>();
     private long bytes;
     private boolean mixesLevels;
@@ -34,7 +34,7 @@ final class Batch {
     }
 
     /** Adds an operation if there is room for it. */
-    boolean add(Pending pending) {
+    boolean add(PendingOperation pending) {
         long size = pending.target().bytesMax();
         if (!operations.isEmpty() && (operations.size() >= operationsMax || bytes + size > bytesMax)) {
             return false;
@@ -63,7 +63,7 @@ final class Batch {
         return endpoint;
     }
 
-    List<Pending> operations() {
+    List<PendingOperation> operations() {
         return operations;
     }
 

@@ -1,6 +1,9 @@
 package io.concord.transport;
 
 import io.concord.settings.TransportSettings;
+import io.concord.transport.runtime.Failure;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +32,7 @@ final class Dispatcher implements AutoCloseable {
     private final Endpoints endpoints;
     private final Attempts attempts;
     private final OperationQueue queue;
-    private final Gathering gathering = new Gathering();
+    private final BatchLinger linger = new BatchLinger();
     private @Nullable Alarm alarm;
     private Runnable cancelGathering = () -> {};
     private boolean workerStarted;
@@ -59,8 +62,8 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** Queues operations. The stage of one fails at once if a limit is reached or the connection is closed. */
-    void submit(Pending... operations) {
-        var refusals = new HashMap<Pending, Failure>();
+    void submit(PendingOperation... operations) {
+        var refusals = new HashMap<PendingOperation, Failure>();
         boolean sendsNow = false;
         synchronized (lock) {
             for (var pending : operations) {
@@ -115,7 +118,7 @@ final class Dispatcher implements AutoCloseable {
     /** Fails all open operations. Those that have been sent may still be carried out. */
     @Override
     public void close() {
-        List<Pending> all;
+        List<PendingOperation> all;
         synchronized (lock) {
             closed = true;
             all = failed(queue.all(), "the connection was closed");
@@ -129,12 +132,12 @@ final class Dispatcher implements AutoCloseable {
      * @return whether the current thread must send it now; otherwise a worker or the next answer does, and until then other
      *     threads may add more
      */
-    private boolean added(Pending pending) {
+    private boolean added(PendingOperation pending) {
         if (alarm == null || pending.deadlineNanos() - alarm.deadlineNanos() < 0) {
             setAlarm();
         }
-        if (gathering.isOpen()) {
-            boolean isLast = gathering.arrived();
+        if (linger.isOpen()) {
+            boolean isLast = linger.arrived();
             if (isLast) {
                 cancelGathering.run();
             }
@@ -189,7 +192,7 @@ final class Dispatcher implements AutoCloseable {
 
     private void answered(Batch batch, Answer answer) {
         var renewed = answer.refusesToken() && tokens.renew(batch.token());
-        List<Pending> done;
+        List<PendingOperation> done;
         boolean sendsNow;
         synchronized (lock) {
             long pauseNanos = attempts.end(batch, answer, renewed);
@@ -199,8 +202,8 @@ final class Dispatcher implements AutoCloseable {
             } else {
                 retry(again, pauseNanos);
             }
-            sendsNow = !gathering.isOpen();
-            done = batch.operations().stream().filter(Pending::isDone).toList();
+            sendsNow = !linger.isOpen();
+            done = batch.operations().stream().filter(PendingOperation::isDone).toList();
         }
         if (sendsNow) {
             sendReady();
@@ -226,12 +229,12 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** Waits briefly for new operations of the callers that were just answered, unless enough operations are waiting already. */
-    private void gather(List<Pending> answered) {
-        var callers =
-                (int) answered.stream().mapToLong(Pending::caller).distinct().count();
-        if (queue.waiting() < Math.max(callers, SMALL_BATCH) && gathering.begin(callers)) {
-            long round = gathering.round();
-            cancelGathering = later(Gathering.NANOS_MAX, () -> gathering.timeIsOver(round));
+    private void gather(List<PendingOperation> answered) {
+        var callers = (int)
+                answered.stream().mapToLong(PendingOperation::caller).distinct().count();
+        if (queue.waiting() < Math.max(callers, SMALL_BATCH) && linger.begin(callers)) {
+            long round = linger.round();
+            cancelGathering = later(BatchLinger.NANOS_MAX, () -> linger.timeIsOver(round));
         }
     }
 
@@ -292,7 +295,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void onDeadline() {
-        List<Pending> due;
+        List<PendingOperation> due;
         synchronized (lock) {
             due = failed(
                     queue.dueBy(now()), "the timeout of " + settings.timeout().toMillis() + " ms has expired");
@@ -302,7 +305,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** Ends operations without an outcome. The caller must complete their stages. */
-    private List<Pending> failed(List<Pending> operations, String why) {
+    private List<PendingOperation> failed(List<PendingOperation> operations, String why) {
         for (var pending : operations) {
             var reason = pending.recallPauseNanos() > 0
                     ? why + " while a client had not given back a lent entry or dropped a local value"
@@ -315,7 +318,7 @@ final class Dispatcher implements AutoCloseable {
     }
 
     /** Completes stages on a callback thread, or on this thread if none can be had, so that no caller waits for ever. */
-    private void complete(List<Pending> done) {
+    private void complete(List<PendingOperation> done) {
         if (done.isEmpty()) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.concord.transport;
 
+import io.concord.transport.runtime.Backoff;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 

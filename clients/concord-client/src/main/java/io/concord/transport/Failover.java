@@ -1,6 +1,9 @@
 package io.concord.transport;
 
 import io.concord.core.protocol.client.LocalRefusals;
+import io.concord.transport.runtime.Backoff;
+import io.concord.transport.runtime.Failure;
+import io.concord.transport.runtime.TransportEnvironment;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

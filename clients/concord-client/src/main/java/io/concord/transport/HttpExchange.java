@@ -8,13 +8,18 @@ import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.client.EndpointAddress;
 import io.concord.core.protocol.client.TransportFailure;
 import io.concord.settings.TransportSettings;
+import io.concord.transport.http.BoundedBody;
+import io.concord.transport.http.HostNames;
+import io.concord.transport.http.HttpClientExecutor;
+import io.concord.transport.http.HttpClients;
+import io.concord.transport.runtime.ClientThreads;
+import io.concord.transport.runtime.Timer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,27 +54,18 @@ final class HttpExchange implements Exchange, AutoCloseable {
     private final HostNames names;
     private final Map<Object, Runnable> underWay = new ConcurrentHashMap<>();
     private final Set<String> answering = ConcurrentHashMap.newKeySet();
-    private final ClientEnd end;
+    private final HttpClientExecutor end;
     private volatile @Nullable HttpClient client;
 
     HttpExchange(TransportSettings settings, Optional<SSLContext> tls, HostNames names, ClientThreads threads) {
         this.timer = threads.timer();
         this.aside = threads.callbacks();
         this.names = names;
-        this.end = new ClientEnd(threads.callbacks());
-        this.client = builder(settings.connectTimeout(), tls)
+        this.end = new HttpClientExecutor(threads.callbacks());
+        this.client = HttpClients.builder(settings.connectTimeout(), tls)
                 .proxy(names.proxies())
                 .executor(end)
                 .build();
-    }
-
-    static HttpClient.Builder builder(Duration connectTimeout, Optional<SSLContext> tls) {
-        var builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(connectTimeout);
-        tls.ifPresent(builder::sslContext);
-        return builder;
     }
 
     @Override

@@ -12,6 +12,14 @@ import io.concord.jcache.local.Subscription;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.EmbeddedAddress;
 import io.concord.spi.EmbeddedLink;
+import io.concord.transport.http.HostNames;
+import io.concord.transport.http.Tls;
+import io.concord.transport.runtime.ClientThreads;
+import io.concord.transport.runtime.Failure;
+import io.concord.transport.runtime.Timer;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
+import io.concord.transport.websocket.Handshake;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -51,7 +59,7 @@ public final class HttpStoreConnection implements StoreConnection {
     private final @Nullable EmbeddedLink link;
     // Justification: each connection has its own, and removes the value after each use.
     @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<@Nullable List<Pending>> heldBack = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable List<PendingOperation>> heldBack = new ThreadLocal<>();
 
     private volatile boolean closed;
     private volatile @Nullable ClientInstance instance;
@@ -139,18 +147,20 @@ public final class HttpStoreConnection implements StoreConnection {
     @Override
     public CompletionStage<Outcome> hold(Hold hold) {
         leaderSearch.onOperation();
-        return loans.send(Pending.of(hold, requestIds.next()), LoanRequests.HOLD_NANOS);
+        return loans.send(PendingOperation.of(hold, requestIds.next()), LoanRequests.HOLD_NANOS);
     }
 
     @Override
     public CompletionStage<Outcome> awaitRecalls(BatchOperation.AwaitRecalls await) {
-        return loans.send(Pending.of(await), LoanRequests.TIMEOUT_NANOS);
+        return loans.send(PendingOperation.of(await), LoanRequests.TIMEOUT_NANOS);
     }
 
     @Override
     public CompletionStage<Outcome> changes(BatchOperation.Changes changes) {
         var generation = http.cluster().current();
-        return loans.send(Pending.of(changes), changes.renews() ? LoanRequests.HOLD_NANOS : LoanRequests.TIMEOUT_NANOS)
+        return loans.send(
+                        PendingOperation.of(changes),
+                        changes.renews() ? LoanRequests.HOLD_NANOS : LoanRequests.TIMEOUT_NANOS)
                 .whenComplete((outcome, failure) -> {
                     if (outcome instanceof BatchOutcome.Changed changed) {
                         dispatcher.raiseStamp(generation.clientStamp(changed.stamp()));
@@ -163,13 +173,13 @@ public final class HttpStoreConnection implements StoreConnection {
         if (heldBack.get() != null) {
             return step.get();
         }
-        var operations = new ArrayList<Pending>();
+        var operations = new ArrayList<PendingOperation>();
         heldBack.set(operations);
         try {
             return step.get();
         } finally {
             heldBack.remove();
-            dispatcher.submit(operations.toArray(Pending[]::new));
+            dispatcher.submit(operations.toArray(PendingOperation[]::new));
         }
     }
 
@@ -207,22 +217,22 @@ public final class HttpStoreConnection implements StoreConnection {
 
     @Override
     public CompletionStage<Reply> read(BatchOperation.Read read) {
-        return submit(Pending.of(read));
+        return submit(PendingOperation.of(read));
     }
 
     @Override
     public CompletionStage<Reply> read(BatchOperation.Read read, Duration left) {
-        return submit(Pending.of(read).within(left));
+        return submit(PendingOperation.of(read).within(left));
     }
 
     @Override
     public CompletionStage<Reply> write(DataOperation.Change change) {
-        return submit(Pending.of(change, requestIds.next()));
+        return submit(PendingOperation.of(change, requestIds.next()));
     }
 
     @Override
     public CompletionStage<Reply> write(DataOperation.Change change, Duration left) {
-        return submit(Pending.of(change, requestIds.next()).within(left));
+        return submit(PendingOperation.of(change, requestIds.next()).within(left));
     }
 
     /**
@@ -304,7 +314,7 @@ public final class HttpStoreConnection implements StoreConnection {
         }
     }
 
-    private CompletionStage<Reply> submit(Pending pending) {
+    private CompletionStage<Reply> submit(PendingOperation pending) {
         leaderSearch.onOperation();
         var group = heldBack.get();
         if (group == null) {

@@ -2,6 +2,8 @@ package io.concord.transport;
 
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.client.Json;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +50,11 @@ final class LeaderSearch {
         long now = environment.nanoTime().getAsLong();
         long next = nextNanos.get();
         if (endpoints.size() > 1 && now - next >= 0 && nextNanos.compareAndSet(next, now + EACH_NANOS)) {
-            environment.worker().execute(this::look);
+            environment.worker().execute(this::search);
         }
     }
 
-    private void look() {
+    private void search() {
         var current = dispatcher.current();
         ask(current).thenAccept(leader -> {
             if (leader.isPresent() && !byNode.containsKey(leader.get())) {

@@ -1,6 +1,8 @@
 package io.concord.transport;
 
 import io.concord.core.protocol.client.Json;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
 import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.util.ArrayList;

@@ -3,6 +3,9 @@ package io.concord.transport;
 import io.concord.core.operation.Outcome;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchRequest;
+import io.concord.transport.runtime.Failure;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -37,7 +40,7 @@ final class LoanRequests {
     }
 
     /** @param patienceNanos when to give up. The request itself has more time, because its timeout would end the standing connection */
-    CompletionStage<Outcome> send(Pending pending, long patienceNanos) {
+    CompletionStage<Outcome> send(PendingOperation pending, long patienceNanos) {
         var endpoint = endpoint();
         var post = new Exchange.Post(
                 BatchCodec.encode(new BatchRequest(List.of(pending.operation()), true)),

@@ -3,6 +3,7 @@ package io.concord.transport;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.settings.ClientKey;
 import io.concord.settings.TransportSettings;
+import io.concord.transport.runtime.Failure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,7 +26,7 @@ final class OperationQueue {
     static final long REQUEST_BYTES_MAX = 16L * 1024 * 1024;
 
     private final TransportSettings settings;
-    private final TreeSet<Pending> open = new TreeSet<>(Pending::compareDeadlines);
+    private final TreeSet<PendingOperation> open = new TreeSet<>(PendingOperation::compareDeadlines);
     private final Map<Object, Barrier> barriers = new HashMap<>();
     private final Map<Object, Lane> lanes = new HashMap<>();
     private final Deque<Lane> ready = new ArrayDeque<>();
@@ -36,7 +37,7 @@ final class OperationQueue {
     /** Lets the operations of a namespace into their lanes: many on single entries at once, but one on all entries only alone. */
     private static final class Barrier {
         private final Object key;
-        private final Deque<Pending> waiting = new ArrayDeque<>();
+        private final Deque<PendingOperation> waiting = new ArrayDeque<>();
         private int inside;
         private boolean closed;
 
@@ -50,7 +51,7 @@ final class OperationQueue {
         private final Object key;
         private final Barrier barrier;
         // There are many lanes, and most have one operation.
-        private final Deque<Pending> operations = new ArrayDeque<>(1);
+        private final Deque<PendingOperation> operations = new ArrayDeque<>(1);
 
         private Lane(Object key, Barrier barrier) {
             this.key = key;
@@ -75,7 +76,7 @@ final class OperationQueue {
     }
 
     /** Adds an operation, or returns a failure that names the limit it would exceed. */
-    Optional<Failure> add(Pending pending, long nowNanos) {
+    Optional<Failure> add(PendingOperation pending, long nowNanos) {
         long size = pending.target().bytesMax();
         if (size > REQUEST_BYTES_MAX) {
             return Optional.of(tooLarge(pending.describe(), size));
@@ -98,7 +99,7 @@ final class OperationQueue {
         return Optional.empty();
     }
 
-    private static Failure full(Pending pending, String reached, ClientKey bound) {
+    private static Failure full(PendingOperation pending, String reached, ClientKey bound) {
         return Failure.unavailable(pending.describe() + " was not sent: " + reached
                 + " are under way or waiting; this operation would exceed the limit (" + bound.key() + ")");
     }
@@ -139,7 +140,7 @@ final class OperationQueue {
      */
     List<Lane> settle(Batch batch) {
         inFlight -= batch.operations().size();
-        batch.operations().stream().filter(Pending::isDone).forEach(this::remove);
+        batch.operations().stream().filter(PendingOperation::isDone).forEach(this::remove);
         var again = new ArrayList<Lane>();
         for (var lane : batch.lanes()) {
             if (remains(lane)) {
@@ -163,19 +164,19 @@ final class OperationQueue {
     }
 
     /** Returns the operations whose deadline has passed. */
-    List<Pending> dueBy(long nowNanos) {
+    List<PendingOperation> dueBy(long nowNanos) {
         return open.stream()
                 .takeWhile(pending -> pending.deadlineNanos() - nowNanos <= 0)
                 .toList();
     }
 
     /** Returns the operations that are not done. */
-    List<Pending> all() {
+    List<PendingOperation> all() {
         return List.copyOf(open);
     }
 
     /** Removes an operation that is done. Its lane stays closed until the request that it is in has ended. */
-    void remove(Pending done) {
+    void remove(PendingOperation done) {
         if (open.remove(done)) {
             bytes -= done.target().bytesMax();
         }
@@ -196,12 +197,12 @@ final class OperationQueue {
         }
     }
 
-    private static boolean runsAlone(Pending pending) {
+    private static boolean runsAlone(PendingOperation pending) {
         return pending.isWrite() && pending.target().entry() == null;
     }
 
     /** An operation that is not on a single entry has a lane of its own. */
-    private void enterLane(Pending pending, Barrier barrier) {
+    private void enterLane(PendingOperation pending, Barrier barrier) {
         var entry = pending.target().entry();
         lanes.computeIfAbsent(entry == null ? pending : entry, key -> {
                     var lane = new Lane(key, barrier);
@@ -220,7 +221,7 @@ final class OperationQueue {
     private boolean remains(Lane lane) {
         var barrier = lane.barrier;
         int before = lane.operations.size();
-        lane.operations.removeIf(Pending::isDone);
+        lane.operations.removeIf(PendingOperation::isDone);
         barrier.inside -= before - lane.operations.size();
         if (barrier.inside == 0) {
             barrier.closed = false;

@@ -5,6 +5,13 @@ import io.concord.core.protocol.client.ErrorAnswer;
 import io.concord.core.protocol.client.TransportFailure;
 import io.concord.settings.TlsSettings;
 import io.concord.settings.TokenOrigin;
+import io.concord.transport.http.HttpClients;
+import io.concord.transport.http.IdleLimit;
+import io.concord.transport.runtime.ClientThreads;
+import io.concord.transport.runtime.Failure;
+import io.concord.transport.token.NoTokenException;
+import io.concord.transport.token.RenewedToken;
+import io.concord.transport.token.TokenSource;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -109,7 +116,7 @@ public final class PlainConnection {
 
     /** The client for plain HTTP gets an empty TLS context, because the JDK's default one takes a quarter of a command's time. */
     private HttpClient newClient(String scheme) {
-        var builder = HttpExchange.builder(CONNECT_TIMEOUT, tls);
+        var builder = HttpClients.builder(CONNECT_TIMEOUT, tls);
         if (scheme.equals("http")) {
             builder.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
         }

@@ -3,6 +3,7 @@ package io.concord.transport;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.client.TransportFailure;
 import io.concord.settings.ClientKey;
+import io.concord.transport.token.NoTokenException;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.net.SocketException;

@@ -1,6 +1,8 @@
 package io.concord.transport;
 
 import io.concord.core.protocol.Routes;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

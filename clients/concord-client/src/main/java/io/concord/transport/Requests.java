@@ -1,6 +1,9 @@
 package io.concord.transport;
 
 import io.concord.core.protocol.client.LocalRefusals;
+import io.concord.transport.runtime.Failure;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;

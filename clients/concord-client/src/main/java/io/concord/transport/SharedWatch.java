@@ -1,5 +1,7 @@
 package io.concord.transport;
 
+import io.concord.transport.runtime.Backoff;
+import io.concord.transport.runtime.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,11 @@ import io.concord.core.model.Escaped;
 import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
+import io.concord.transport.http.BoundedBody;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.websocket.FrameWriter;
+import io.concord.transport.websocket.Frames;
+import io.concord.transport.websocket.Handshake;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -262,7 +267,7 @@ final class StandingConnection {
     void run(Handshake handshake, URI endpoint) {
         var timeout = later(handshake.timeout().toNanos(), () -> end("the handshake got no answer in time"));
         try {
-            var opened = handshake.open(socket, endpoint, token, generation);
+            var opened = handshake.open(socket, endpoint, token, generation.clusterId());
             timeout.run();
             takesSingleRequests = opened.takesSingleRequests();
             writer = new FrameWriter(opened.out(), environment.callbacks(), this::broke);

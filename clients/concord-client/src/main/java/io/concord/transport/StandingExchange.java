@@ -2,6 +2,10 @@ package io.concord.transport;
 
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchRequest;
+import io.concord.transport.http.HostNames;
+import io.concord.transport.runtime.Backoff;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.websocket.Handshake;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

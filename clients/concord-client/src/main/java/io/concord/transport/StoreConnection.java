@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * key are carried out in the order of their submission, others in any order.
  *
  * <p>A stage completes with a reply that holds the outcome of the operation. An outcome of {@code Failed} or {@code
- * RequestForgotten} completes it exceptionally instead, with the client's exception for the {@link Failure}.
+ * RequestForgotten} completes it exceptionally instead, with the client's exception for the {@code Failure}.
  */
 public interface StoreConnection extends AutoCloseable {
 

@@ -1,6 +1,7 @@
 package io.concord.transport;
 
 import io.concord.core.operation.Reply;
+import io.concord.transport.runtime.Failure;
 
 /** The result of an attempt for one operation. */
 sealed interface Verdict {

@@ -6,6 +6,7 @@ import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.transport.runtime.Failure;
 import java.net.URI;
 
 /**
@@ -17,7 +18,7 @@ final class Verdicts {
     private Verdicts() {}
 
     /** Evaluates the reply to one operation of a batch. */
-    static Verdict reply(Pending pending, Reply reply, URI endpoint) {
+    static Verdict reply(PendingOperation pending, Reply reply, URI endpoint) {
         if (reply.outcome() instanceof Refusal.RequestForgotten) {
             return forgotten(pending, endpoint);
         }
@@ -48,7 +49,7 @@ final class Verdicts {
     }
 
     /** Returns the server's description with only the beginning of the key, which may be a secret. */
-    private static String shortened(String detail, Pending pending) {
+    private static String shortened(String detail, PendingOperation pending) {
         var entry = pending.target().entry();
         return entry == null
                 ? detail
@@ -57,11 +58,11 @@ final class Verdicts {
     }
 
     /** Evaluates the refusal of a whole batch for one of its operations. */
-    static Verdict refused(Pending pending, String code, String detail) {
+    static Verdict refused(PendingOperation pending, String code, String detail) {
         return refused(pending, code, detail, false);
     }
 
-    private static Verdict refused(Pending pending, String code, String detail, boolean replayed) {
+    private static Verdict refused(PendingOperation pending, String code, String detail, boolean replayed) {
         // Opening a cache twice is harmless, and a cluster below the level has changed nothing. Their callers need the
         // code to fall back.
         boolean fallsBack = pending.opensCache()
@@ -89,7 +90,7 @@ final class Verdicts {
         return ErrorCode.of(code).filter(ErrorCode::isOfTheStore).isPresent();
     }
 
-    private static Verdict forgotten(Pending pending, URI endpoint) {
+    private static Verdict forgotten(PendingOperation pending, URI endpoint) {
         if (pending.isIndeterminate()) {
             return new Verdict.Failed(
                     Failure.indeterminate(pending.describe() + " may have been carried out by an earlier attempt; "

@@ -6,7 +6,7 @@ import io.concord.jcache.codec.SerialSettings;
 import io.concord.jcache.local.Subscriber;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.StoreConnection;
-import io.concord.transport.Timer;
+import io.concord.transport.runtime.Timer;
 import java.net.URI;
 import java.util.Properties;
 import java.util.concurrent.Executor;

@@ -14,11 +14,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BatchTest {
-    private final Pending open = Pending.of(
+    private final PendingOperation open = PendingOperation.of(
             new DataOperation.OpenCache(new Namespace("books"), Evictable.YES, Optional.empty(), Optional.empty()),
             new RequestId("open-books"));
-    private final Pending get =
-            Pending.of(new BatchOperation.Get(new EntryName(Namespace.DEFAULT, new Key("alice")), false));
+    private final PendingOperation get =
+            PendingOperation.of(new BatchOperation.Get(new EntryName(Namespace.DEFAULT, new Key("alice")), false));
 
     @Test
     void only_openings_of_caches_share_a_batch_with_one() {
@@ -27,7 +27,7 @@ class BatchTest {
         assertThat(share(open, open)).isTrue();
     }
 
-    private static boolean share(Pending first, Pending second) {
+    private static boolean share(PendingOperation first, PendingOperation second) {
         var batch = new Batch(new Endpoint(URI.create("http://h1/"), 0), 10, 1_000_000);
         return batch.add(first) && batch.add(second);
     }

@@ -25,6 +25,9 @@ import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.operation.Exceptions;
 import io.concord.settings.TransportSettings;
+import io.concord.transport.runtime.FakeTime;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -133,7 +136,7 @@ class DispatcherTest {
     @Test
     void a_hold_leaves_a_silent_endpoint_but_batches_stay() {
         var loans = new LoanRequests(dispatcher, new FakeTokens("t1"), exchange, environment);
-        var join = Pending.of(new Hold(Hold.JOIN, "shop", 0, List.of(), false), ids.next());
+        var join = PendingOperation.of(new Hold(Hold.JOIN, "shop", 0, List.of(), false), ids.next());
         exchange.hold();
 
         var first = loans.send(join, LoanRequests.HOLD_NANOS);
@@ -296,8 +299,8 @@ class DispatcherTest {
         exchange.hold();
         put("a", "1");
         put("b", "1");
-        var cleared =
-                submit(Pending.of(new DataOperation.DeleteRange(Namespace.DEFAULT, KeyRange.ALL, false), ids.next()));
+        var cleared = submit(
+                PendingOperation.of(new DataOperation.DeleteRange(Namespace.DEFAULT, KeyRange.ALL, false), ids.next()));
         var after = put("a", "2");
         var read = get("b");
         exchange.release();
@@ -501,7 +504,7 @@ class DispatcherTest {
     void a_refusal_by_the_store_keeps_its_error_code() {
         prime();
         var missing = new EntryName(new Namespace("users"), new Key("alice"));
-        var stage = submit(Pending.of(
+        var stage = submit(PendingOperation.of(
                 new DataOperation.Put(missing, value("v"), Precondition.none(), Expiry.never(), false), ids.next()));
         settle();
 
@@ -767,20 +770,20 @@ class DispatcherTest {
         return submit(putOf(key, text));
     }
 
-    private Pending putOf(String key, String text) {
-        return Pending.of(
+    private PendingOperation putOf(String key, String text) {
+        return PendingOperation.of(
                 new DataOperation.Put(at(key), value(text), Precondition.none(), Expiry.never(), false), ids.next());
     }
 
     private CompletableFuture<Reply> increment(String key) {
-        return submit(Pending.of(new DataOperation.Increment(at(key), 1, 0, Expiry.never()), ids.next()));
+        return submit(PendingOperation.of(new DataOperation.Increment(at(key), 1, 0, Expiry.never()), ids.next()));
     }
 
     private CompletableFuture<Reply> get(String key) {
-        return submit(Pending.of(new BatchOperation.Get(at(key), false)));
+        return submit(PendingOperation.of(new BatchOperation.Get(at(key), false)));
     }
 
-    private CompletableFuture<Reply> submit(Pending pending) {
+    private CompletableFuture<Reply> submit(PendingOperation pending) {
         dispatcher.submit(pending);
         return pending.stage();
     }

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.core.protocol.Headers;
 import io.concord.settings.TransportSettings;
+import io.concord.transport.runtime.FakeTime;
+import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.TokenSource;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.concord.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.transport.runtime.Backoff;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.core.model.Key;
 import io.concord.jcache.api.RefusedException;
+import io.concord.transport.runtime.FakeTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -117,12 +117,12 @@ public class NodeGauges {
                 replica,
                 "concord_history_bytes",
                 "Approximate memory of the history",
-                log -> log.localView().past().bytes());
+                log -> log.localView().historyView().bytes());
         gauge(
                 replica,
                 "concord_history_bytes_max",
                 "Memory that the history may use",
-                log -> log.localView().past().bytesMax());
+                log -> log.localView().historyView().bytesMax());
         gauge(
                 replica,
                 "concord_revocations",

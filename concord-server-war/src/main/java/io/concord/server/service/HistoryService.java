@@ -10,8 +10,8 @@ import io.concord.core.history.Scope;
 import io.concord.core.model.EntryName;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.state.HistoryView;
 import io.concord.core.state.KeyspaceView;
-import io.concord.core.state.Past;
 import io.concord.core.state.Preview;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,15 +31,15 @@ public record HistoryService(StoreService store) {
      *
      * @throws RequestFailure {@link ErrorCode#UPGRADE_UNFINISHED} if the cluster keeps none yet
      */
-    public static Past pastOf(KeyspaceView view) {
-        var past = view.past();
-        if (!past.isKept()) {
+    public static HistoryView historyOf(KeyspaceView view) {
+        var historyView = view.historyView();
+        if (!historyView.isKept()) {
             throw new RequestFailure(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "history, undo, import, copy and move need format level " + FormatLevel.HISTORY
                             + ". Upgrade all members, then run 'concord upgrade finish'");
         }
-        return past;
+        return historyView;
     }
 
     /** Refuses a revision that the store has not reached, because its state is not known yet. */
@@ -59,7 +59,7 @@ public record HistoryService(StoreService store) {
     public CompletionStage<Preview> preview(Caller caller, Edit edit, Deadline deadline) {
         return store.read(caller, List.of(), deadline).thenApply(view -> {
             var preview = store.preview(caller, edit, view);
-            pastOf(view);
+            historyOf(view);
             return preview;
         });
     }
@@ -76,7 +76,7 @@ public record HistoryService(StoreService store) {
             // An earlier attempt may have succeeded, and the history may have dropped the commit since.
             var earlier = view.replyTo(caller.author(), write.requestId())
                     .filter(reply -> reply.outcome() instanceof Edited edited && edited.revision() > revision);
-            if (earlier.isPresent() && !isWhole(view.past().changesOf(revision))) {
+            if (earlier.isPresent() && !isWhole(view.historyView().changesOf(revision))) {
                 return store.confirmations().held(earlier.get(), write.deadline());
             }
             var undo = undoOf(caller, revision, view);
@@ -88,7 +88,7 @@ public record HistoryService(StoreService store) {
     }
 
     private Edit.UndoCommit undoOf(Caller caller, long revision, KeyspaceView view) {
-        var changes = pastOf(view).changesOf(revision);
+        var changes = historyOf(view).changesOf(revision);
         requireReached(view, revision);
         var names = changes.stream().map(KeptChange::name).toList();
         // The usual refusal would name a key that the caller may not know of.
@@ -98,7 +98,7 @@ public record HistoryService(StoreService store) {
                     ErrorCode.FORBIDDEN,
                     "commit " + revision + " has changed entries that no rule lets '" + caller.author() + "' read");
         }
-        if (!isWhole(changes) && !view.past().isRewrite(revision)) {
+        if (!isWhole(changes) && !view.historyView().isRewrite(revision)) {
             var kept = changes.isEmpty()
                     ? "no change"
                     : "only " + changes.size() + " of the "

@@ -79,7 +79,7 @@ public final class MemoryGuard {
                 limitBytes.getAsLong(),
                 usedBytes.getAsLong(),
                 view.evictableBytes(),
-                view.past().bytes());
+                view.historyView().bytes());
     }
 
     /** Returns whether an operation can grow evictable namespaces only. */

@@ -295,15 +295,16 @@ public final class StoreService {
     }
 
     /**
-     * Returns {@link io.concord.core.state.Past#withoutHistory} for a write that has succeeded. Never fails: returns 0 if this node
-     * cannot see the commit in time.
+     * Returns {@link io.concord.core.state.HistoryView#withoutHistory} for a write that has succeeded. Never fails: returns 0 if
+     * this node cannot see the commit in time.
      */
     public CompletionStage<Long> withoutHistory(long revision, long replaced, Deadline deadline) {
         var local = log.localView();
         var view = replaced == 0 || (local.isLoaded() && local.revision() >= revision)
                 ? CompletableFuture.completedStage(local)
                 : log.linearizableView(deadline);
-        return view.handle((after, failure) -> failure == null ? after.past().withoutHistory(revision, replaced) : 0);
+        return view.handle(
+                (after, failure) -> failure == null ? after.historyView().withoutHistory(revision, replaced) : 0);
     }
 
     /** Returns the outcome that a transaction would have now, without changing anything. */
@@ -357,7 +358,7 @@ public final class StoreService {
 
     /** Returns the name of an entry's author, if the history on this node has it. */
     public Optional<String> authorName(Namespace namespace, Entry entry) {
-        return log.localView().past().authorName(new EntryName(namespace, entry.key()), entry);
+        return log.localView().historyView().authorName(new EntryName(namespace, entry.key()), entry);
     }
 
     /** Converts a deadline in the cluster's time to a time on this node's clock, as far as this node knows the cluster's time. */

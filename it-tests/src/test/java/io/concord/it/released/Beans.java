@@ -50,7 +50,7 @@ final class Beans {
 
     private static Stream<String> types(JavaClass declared) {
         return declared.getAllClassesSelfIsAssignableTo().stream()
-                .filter(type -> !JavaApi.isOurs(type) || JavaApi.isPublic(type))
+                .filter(type -> !JavaApi.isOurs(type) || JavaApi.isApi(type))
                 .map(JavaClass::getName)
                 .filter(GENERAL.asMatchPredicate().negate());
     }

@@ -54,6 +54,7 @@ final class JavaApi {
             "io.concord.embedded.node",
             "io.concord.jcache.codec",
             "io.concord.jcache.event",
+            "io.concord.jcache.local",
             "io.concord.jcache.management",
             "io.concord.jcache.near",
             "io.concord.jcache.operation",
@@ -62,7 +63,13 @@ final class JavaApi {
             "io.concord.jcache.setup",
             "io.concord.settings",
             "io.concord.spi",
-            "io.concord.transport");
+            "io.concord.spring.boot.internal.config",
+            "io.concord.spring.boot.internal.refresh",
+            "io.concord.transport",
+            "io.concord.transport.http",
+            "io.concord.transport.runtime",
+            "io.concord.transport.token",
+            "io.concord.transport.websocket");
 
     /** Interfaces that users call but do not implement. They may get new methods. */
     private static final Set<String> IMPLEMENTED_HERE = Set.of(
@@ -93,11 +100,7 @@ final class JavaApi {
     private JavaApi() {}
 
     static Stream<String> facts() {
-        return classes()
-                .filter(type -> isPublic(type)
-                        && !INTERNAL.contains(type.getPackageName())
-                        && !INTERNAL.contains(type.getName()))
-                .flatMap(JavaApi::facts);
+        return classes().filter(JavaApi::isApi).flatMap(JavaApi::facts);
     }
 
     /** Returns the classes of all modules with a public API, including the internal ones. */
@@ -121,6 +124,10 @@ final class JavaApi {
             throw new IllegalStateException(directory + " does not exist; build the module first, with -am");
         }
         return directory;
+    }
+
+    static boolean isApi(JavaClass type) {
+        return isPublic(type) && !INTERNAL.contains(type.getPackageName()) && !INTERNAL.contains(type.getName());
     }
 
     static boolean isPublic(JavaClass type) {

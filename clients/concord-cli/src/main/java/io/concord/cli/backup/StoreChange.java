@@ -80,7 +80,9 @@ record StoreChange(String kind, String namespace, String name, String effect) {
 
     private static Map<String, ?> policies(KeyspaceView state) {
         var byName = new TreeMap<String, Object>();
-        state.past().policies().forEach(stored -> byName.put(stored.scope().toString(), stored.policy()));
+        state.historyView()
+                .policies()
+                .forEach(stored -> byName.put(stored.scope().toString(), stored.policy()));
         return byName;
     }
 

@@ -2,7 +2,7 @@ package io.concord.cli.remote;
 
 import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.InputFile;
-import io.concord.transport.Tls;
+import io.concord.transport.http.Tls;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;

@@ -28,7 +28,7 @@ public final class CacheListeners<K, V> implements AutoCloseable {
     private final List<Registration<K, V>> registrations = new CopyOnWriteArrayList<>();
     private final ReentrantLock lifecycle = new ReentrantLock();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
-    private volatile @Nullable Following<K, V> following;
+    private volatile @Nullable EventDispatcher<K, V> dispatcher;
 
     public CacheListeners(EventSource<K, V> source) {
         this.source = source;
@@ -82,7 +82,7 @@ public final class CacheListeners<K, V> implements AutoCloseable {
         if (registrations.stream().noneMatch(Registration::isSynchronous)) {
             return CompletableFuture.completedStage(null);
         }
-        var watch = following;
+        var watch = dispatcher;
         return watch != null && watch.isRefused()
                 ? CompletableFuture.failedStage(Deliveries.notificationUnknown("the watch of the cache has ended"))
                 : deliveries.reached(revision);
@@ -113,10 +113,10 @@ public final class CacheListeners<K, V> implements AutoCloseable {
     }
 
     private void awaitWatch() {
-        var watch = following;
+        var watch = dispatcher;
         if (watch == null) {
-            watch = new Following<>(source, registrations, deliveries, threads);
-            following = watch;
+            watch = new EventDispatcher<>(source, registrations, deliveries, threads);
+            dispatcher = watch;
             source.watch().join(watch);
         }
         await(watch.begin());
@@ -156,8 +156,8 @@ public final class CacheListeners<K, V> implements AutoCloseable {
     }
 
     private void endWatch() {
-        var watch = following;
-        following = null;
+        var watch = dispatcher;
+        dispatcher = null;
         if (watch != null) {
             watch.close();
         }

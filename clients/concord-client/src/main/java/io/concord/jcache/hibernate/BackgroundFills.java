@@ -35,7 +35,7 @@ final class BackgroundFills {
     record Fill(
             Object key,
             Labelled value,
-            Start start,
+            TransactionStart start,
             CompletableFuture<ChangeMarks.Snapshot> marks,
             Predicate<Object> replaces) {}
 

@@ -43,26 +43,26 @@ final class ChangeMarks {
     private volatile @Nullable Snapshot latest;
     private @Nullable Reading reading;
 
-    private record Reading(Start sent, CompletableFuture<Snapshot> answer) {}
+    private record Reading(TransactionStart sent, CompletableFuture<Snapshot> answer) {}
 
     /**
      * The marks after a stamp. A key that was marked later was also evicted later.
      *
      * @param marked decimal fingerprints, or {@link #ALL}
      */
-    record Snapshot(Start sent, long answeredNanos, Set<String> marked) {
-        boolean isUsableFor(Start load) {
+    record Snapshot(TransactionStart sent, long answeredNanos, Set<String> marked) {
+        boolean isUsableFor(TransactionStart load) {
             return answeredNanos - load.nanos() < TRUST_NANOS && !marked.contains(ALL);
         }
 
-        boolean allows(int fingerprint, Start load) {
+        boolean allows(int fingerprint, TransactionStart load) {
             return isUsableFor(load)
                     && (marked.isEmpty()
                             || (fingerprint != LocalCache.ANY_KEY && !marked.contains(Integer.toString(fingerprint))));
         }
 
         /** Returns the stamp with which an allowed load is stored. */
-        long stampFor(Start load) {
+        long stampFor(TransactionStart load) {
             return Math.min(sent.stamp(), load.stamp());
         }
     }
@@ -76,8 +76,9 @@ final class ChangeMarks {
     }
 
     /** Completes with the best snapshot for a load. Sends at most one request for all loads of a transaction. */
-    synchronized CompletableFuture<Snapshot> snapshotFor(Start load) {
-        var now = new Start(requests.connection().stamp(), requests.connection().nanoTime());
+    synchronized CompletableFuture<Snapshot> snapshotFor(TransactionStart load) {
+        var now = new TransactionStart(
+                requests.connection().stamp(), requests.connection().nanoTime());
         var known = latest;
         if (known != null
                 && ((known.marked().isEmpty() && known.sent().stamp() >= load.stamp())
@@ -94,7 +95,7 @@ final class ChangeMarks {
         return reading.answer();
     }
 
-    private Snapshot remember(Start sent, List<String> texts) {
+    private Snapshot remember(TransactionStart sent, List<String> texts) {
         var marked = texts.stream().flatMap(text -> Stream.of(text.split(" "))).collect(Collectors.toSet());
         var snapshot = new Snapshot(sent, requests.connection().nanoTime(), marked);
         latest = snapshot;

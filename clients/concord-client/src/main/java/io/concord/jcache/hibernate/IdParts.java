@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Disassembles and hashes an id as Hibernate does, except where the result would depend on the JVM or on the caller's spelling.
  */
-record IdParts(SessionFactoryImplementor sessions, Spelling spelling) {
+record IdParts(SessionFactoryImplementor sessions, IdSpelling spelling) {
     /** An entity's hash below this is a literal in its code. */
     private static final int LITERAL_MAX = 128;
 

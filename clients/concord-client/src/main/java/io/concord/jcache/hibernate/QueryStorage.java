@@ -51,7 +51,7 @@ final class QueryStorage extends RegionStorage {
         return Thread.currentThread().getId();
     }
 
-    private long stampOfFill(Start start) {
+    private long stampOfFill(TransactionStart start) {
         var last = cleared;
         return Math.max(start.stamp(), last.threadId() == threadId() ? last.stamp() : opened.getNow(0L));
     }
@@ -80,10 +80,10 @@ final class QueryStorage extends RegionStorage {
             return null;
         }
         // Taken before the invalidations are read, because a resent eviction can arrive in between.
-        boolean owesEvictions = tables.owesEvictions();
+        boolean hasPendingEvictions = tables.hasPendingEvictions();
         var changed =
                 tables.policy.await(changedSince(connection.clientStamp((Long) entry[2])), "reads from the database");
-        if (changed == null || owesEvictions || !entry[1].equals(connection.clusterId())) {
+        if (changed == null || hasPendingEvictions || !entry[1].equals(connection.clusterId())) {
             return null;
         }
         var marked = Arrays.asList((String[]) entry[3]);

@@ -100,8 +100,8 @@ final class RegionCache {
         changing.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
     }
 
-    boolean owesEvictions() {
-        return parts.state().owesEvictions();
+    boolean hasPendingEvictions() {
+        return parts.state().hasPendingEvictions();
     }
 
     Set<Object> changing() {
@@ -156,7 +156,8 @@ final class RegionCache {
      *
      * @param replaces tests a value that is cached already
      */
-    boolean fill(Object key, Object value, @Nullable Object version, Start start, Predicate<Object> replaces) {
+    boolean fill(
+            Object key, Object value, @Nullable Object version, TransactionStart start, Predicate<Object> replaces) {
         var local = local();
         if (local == null) {
             return !fills.isPresent(key, version, start.nanos())
@@ -178,7 +179,8 @@ final class RegionCache {
         return ifAllowed(local, fingerprint, start, stamp -> slot.replace(labelled, stamp));
     }
 
-    private boolean ifAllowed(LocalEntries local, int fingerprint, Start start, LongPredicate storeWithStamp) {
+    private boolean ifAllowed(
+            LocalEntries local, int fingerprint, TransactionStart start, LongPredicate storeWithStamp) {
         var snapshot = local.isInvalidatedSince(fingerprint, start.stamp()) ? null : marksFor(fingerprint, start);
         return snapshot != null && snapshot.allows(fingerprint, start) && storeWithStamp.test(snapshot.stampFor(start));
     }
@@ -189,7 +191,7 @@ final class RegionCache {
     }
 
     /** Returns the marks for a load, or null after a failure. A local cache asks the cluster only if the key has changed lately. */
-    ChangeMarks.@Nullable Snapshot marksFor(int fingerprint, Start start) {
+    ChangeMarks.@Nullable Snapshot marksFor(int fingerprint, TransactionStart start) {
         var local = local();
         var known = marks.latest();
         if (local != null
@@ -218,7 +220,7 @@ final class RegionCache {
         if (local != null) {
             local.slot(key, requests::execute, parts.state()).replace(new Labelled(value, localLabel), stamp);
         } else {
-            var start = new Start(stamp, requests.connection().nanoTime());
+            var start = new TransactionStart(stamp, requests.connection().nanoTime());
             share(
                     key,
                     value,
@@ -233,13 +235,13 @@ final class RegionCache {
             Object key,
             Object value,
             @Nullable Object version,
-            Start start,
+            TransactionStart start,
             CompletableFuture<ChangeMarks.Snapshot> marked,
             Predicate<Object> replaces) {
         return fills.add(
                 new BackgroundFills.Fill(key, new Labelled(value, sharedLabel.get()), start, marked, stored -> {
                     var own = ownValue(stored);
-                    return own == null ? !Items.isHeldLock(stored) : replaces.test(own);
+                    return own == null ? !ReadWriteEntries.isHeldLock(stored) : replaces.test(own);
                 }),
                 version);
     }

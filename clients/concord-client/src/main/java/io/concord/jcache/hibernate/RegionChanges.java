@@ -85,7 +85,7 @@ final class RegionChanges {
         return change != null && change.isNewRow && knowsValues() ? change : null;
     }
 
-    Change of(Object key, Start start) {
+    Change of(Object key, TransactionStart start) {
         return changes.computeIfAbsent(hasAll() ? RegionCache.ALL : key, added -> {
             region.beginChange(added);
             return new Change(added, added == RegionCache.ALL ? Set.of() : region.names(added), start.stamp());

@@ -73,7 +73,7 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
     }
 
     private Object stored(Object value, @Nullable Object version, long timestamp) {
-        return strategy == AccessType.READ_WRITE ? Items.of(value, version, timestamp) : value;
+        return strategy == AccessType.READ_WRITE ? ReadWriteEntries.of(value, version, timestamp) : value;
     }
 
     @Override

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The key of an entity, collection or natural id.
  *
- * @param row the same for a row in all JVMs, in the long {@link Spelling}
+ * @param row the same for a row in all JVMs, in the long {@link IdSpelling}
  * @param form the row in the spelling of its entry. Several are in use, because earlier clients evict only the one that they get.
  * @param original the key that Hibernate has made, and that earlier clients store
  */

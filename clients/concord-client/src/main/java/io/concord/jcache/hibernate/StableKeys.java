@@ -73,8 +73,8 @@ final class StableKeys implements CacheKeysFactory {
         return isBuiltIn && PlainKeys.isPlain(id) && PlainKeys.isPlain(delegate.getEntityId(key));
     }
 
-    private static Object rowKey(Object original, ModelPart columns, Function<Spelling, @Nullable Object> forms) {
-        var longSpelling = new Spelling(columns);
+    private static Object rowKey(Object original, ModelPart columns, Function<IdSpelling, @Nullable Object> forms) {
+        var longSpelling = new IdSpelling(columns);
         var row = forms.apply(longSpelling);
         if (row == null) {
             return original;

@@ -47,7 +47,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
     private final Map<RegionCache, RegionChanges> changes = new LinkedHashMap<>();
     private final List<Runnable> waitingFills = new ArrayList<>();
     private final Set<String> writtenTables = new HashSet<>();
-    private Start start;
+    private TransactionStart start;
     private long timestamp;
     private boolean isJoined;
     private boolean isObserving;
@@ -64,7 +64,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
         this.connection = connection;
         this.clock = clock;
         this.timestamp = clock.nextTimestamp();
-        this.start = new Start(connection.stamp(), connection.nanoTime());
+        this.start = new TransactionStart(connection.stamp(), connection.nanoTime());
     }
 
     /** Sessions that share a connection have the context of its owner. */
@@ -76,7 +76,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
         return (TransactionContext) owner.getCacheTransactionSynchronization();
     }
 
-    Start startOfLoad() {
+    TransactionStart startOfLoad() {
         hasLoaded = true;
         return start;
     }
@@ -95,7 +95,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
     }
 
     private void restart() {
-        start = new Start(connection.stamp(), connection.nanoTime());
+        start = new TransactionStart(connection.stamp(), connection.nanoTime());
         hasLoaded = false;
     }
 

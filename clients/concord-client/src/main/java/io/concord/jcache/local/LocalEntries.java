@@ -71,7 +71,7 @@ public final class LocalEntries implements ResultStore {
      *
      * @return the value; {@code ifAbsent} for a certain miss; null if the caller must use a slot
      */
-    public @Nullable Object peek(Object key, ResultState state, @Nullable Object ifAbsent) {
+    public @Nullable Object readFromMemory(Object key, ResultState state, @Nullable Object ifAbsent) {
         long now = connection.nanoTime();
         if (!cache.isLeased(now)) {
             return null;

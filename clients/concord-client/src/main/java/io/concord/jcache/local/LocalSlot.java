@@ -7,10 +7,10 @@ import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore.Confirmation;
-import io.concord.jcache.result.ResultStore.Filled;
-import io.concord.jcache.result.ResultStore.Look;
+import io.concord.jcache.result.ResultStore.FillResult;
+import io.concord.jcache.result.ResultStore.LoadOwner;
+import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
-import io.concord.jcache.result.ResultStore.Turn;
 import io.concord.jcache.result.Scope;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,15 +41,17 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     }
 
     @Override
-    public CompletionStage<Look> read() {
+    public CompletionStage<ReadResult> read() {
         return entries.whenValid()
                 .thenCompose(valid -> entries.isLocal()
                         ? CompletableFuture.completedFuture(
-                                valid ? new Look(value(), Turn.MINE_HERE) : new Look(null, Turn.OFFLINE))
+                                valid
+                                        ? new ReadResult(value(), LoadOwner.EACH_INSTANCE)
+                                        : new ReadResult(null, LoadOwner.OFFLINE))
                         : shared().read());
     }
 
-    /** Any unsettled change may concern an inexact key. */
+    /** Any pending change may concern an inexact key. */
     private @Nullable Object value() {
         return named.isExact() || state.isSettled() ? entries.find(named.key()) : null;
     }
@@ -80,7 +82,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     }
 
     @Override
-    public CompletionStage<Look> claim(long loader, int millis) {
+    public CompletionStage<ReadResult> claim(long loader, int millis) {
         return read();
     }
 
@@ -90,14 +92,15 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     }
 
     @Override
-    public CompletionStage<Filled> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
+    public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
         if (!entries.isLocal()) {
             return shared().fill(value, tags, stamp, replacing);
         }
         var all = tags.isEmpty() ? Tags.NONE : Tags.of(tags);
         return replacing
-                ? replaceIfUnchanged(value, all, new AtomicLong(stamp)).thenApply(kept -> new Filled(kept, null))
-                : CompletableFuture.completedFuture(new Filled(entries.keep(named, value, all, stamp, false), null));
+                ? replaceIfUnchanged(value, all, new AtomicLong(stamp)).thenApply(kept -> new FillResult(kept, null))
+                : CompletableFuture.completedFuture(
+                        new FillResult(entries.keep(named, value, all, stamp, false), null));
     }
 
     /** Keeps the value with exactly the stamp of its eviction. A later stamp could hide another instance's change. */
@@ -145,12 +148,12 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     }
 
     /** Stores the value unless this instance has one. Only after {@link LocalEntries#whenValid}. */
-    public Filled create(Object value, Set<String> tags) {
+    public FillResult create(Object value, Set<String> tags) {
         entries.subscription.warnOnce(
                 "has local values, so putIfAbsent is atomic only within each instance",
                 "use values=shared if instances must agree");
         boolean stored = entries.keep(named, value, Tags.of(tags), entries.stamp(), false);
-        return new Filled(stored, stored ? null : entries.find(named.key()));
+        return new FillResult(stored, stored ? null : entries.find(named.key()));
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.concord.core.protocol.batch.BatchOutcome.Changed;
 import io.concord.jcache.local.SubscriberState.Sent;
 import io.concord.jcache.near.Alarm;
 import io.concord.transport.StoreConnection;
-import io.concord.transport.Timer;
+import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -113,7 +113,7 @@ public final class Subscriber implements AutoCloseable {
         Subscribe request;
         synchronized (this) {
             asking = state;
-            if (asking.covers(cache) || !open.contains(cache) || asking.rests(connection.nanoTime())) {
+            if (asking.covers(cache) || !open.contains(cache) || asking.isPaused(connection.nanoTime())) {
                 return CompletableFuture.completedFuture(asking.covers(cache));
             }
             request = asking.subscription(cache);

@@ -5,7 +5,7 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation.Changes;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
-import io.concord.jcache.near.Lateness;
+import io.concord.jcache.near.SlowClientBackoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class SubscriberState {
     private final String client;
     private final Set<SubscriberSafeguard> safeguards;
     private final LongUnaryOperator clientStamp;
-    private final Lateness lateness;
+    private final SlowClientBackoff backoff;
     private final List<LocalCache> caches = new ArrayList<>();
     private final Queue<Subscribe> farewells = new ArrayDeque<>();
     private long id = Subscribe.JOIN;
@@ -42,7 +42,7 @@ final class SubscriberState {
     private @Nullable Sent waiting;
     private long renewAtNanos;
     private long waitAtNanos;
-    private long restEndNanos;
+    private long pauseEndNanos;
     private int idleRenewals;
 
     /** A request under way, with the caches that it covers. */
@@ -53,8 +53,8 @@ final class SubscriberState {
         this.client = client;
         this.safeguards = safeguards;
         this.clientStamp = clientStamp;
-        this.lateness = new Lateness(nowNanos);
-        this.restEndNanos = nowNanos;
+        this.backoff = new SlowClientBackoff(nowNanos);
+        this.pauseEndNanos = nowNanos;
     }
 
     boolean covers(LocalCache cache) {
@@ -62,8 +62,8 @@ final class SubscriberState {
     }
 
     /** Returns whether the client stays out for now, because it has delayed writers repeatedly. */
-    boolean rests(long nowNanos) {
-        return nowNanos - restEndNanos < 0;
+    boolean isPaused(long nowNanos) {
+        return nowNanos - pauseEndNanos < 0;
     }
 
     /** Returns the request that adds a cache. Only one may be under way. */
@@ -195,8 +195,8 @@ final class SubscriberState {
 
     private void dismissed(long nowNanos) {
         leave();
-        if (lateness.isLate(LEASE_NANOS, nowNanos)) {
-            restEndNanos = lateness.rest(nowNanos);
+        if (backoff.isLate(LEASE_NANOS, nowNanos)) {
+            pauseEndNanos = backoff.pause(nowNanos);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.concord.jcache.near;
 
-import io.concord.transport.Timer;
+import io.concord.transport.runtime.Timer;
 import org.jspecify.annotations.Nullable;
 
 /** Wakes a state machine when its next step is due. Thread-safe. */

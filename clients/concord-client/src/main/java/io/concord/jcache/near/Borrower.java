@@ -3,7 +3,7 @@ package io.concord.jcache.near;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Hold;
 import io.concord.transport.StoreConnection;
-import io.concord.transport.Timer;
+import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Set;

@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
  * never update them.
  */
 public final class BoundedNearCache implements LocalCopies, WatchObserver {
-    private final Reader reader;
+    private final ClusterReader reader;
     private final NearEntries entries;
     private final Freshness freshness;
     private final LongAdder hits = new LongAdder();
     private final LongAdder hitsOfGet = new LongAdder();
     private volatile boolean closed;
 
-    BoundedNearCache(Reader reader, NearEntries entries, Freshness freshness) {
+    BoundedNearCache(ClusterReader reader, NearEntries entries, Freshness freshness) {
         this.reader = reader;
         this.entries = entries;
         this.freshness = freshness;
     }
 
     @Override
-    public CompletionStage<Found> get(Key key) {
+    public CompletionStage<Found> read(Key key) {
         if (freshness.holds()) {
             var kept = entries.get(key);
             if (kept.isPresent()) {
@@ -43,7 +43,7 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
                 return CompletableFuture.completedStage(kept.get());
             }
         }
-        return read(key);
+        return readFromCluster(key);
     }
 
     @Override
@@ -147,10 +147,10 @@ public final class BoundedNearCache implements LocalCopies, WatchObserver {
         entries.clear();
     }
 
-    private CompletionStage<Found> read(Key key) {
+    private CompletionStage<Found> readFromCluster(Key key) {
         var ticket = entries.begin(key);
         var sentNanos = freshness.asked();
-        return reader.get(key).whenComplete((found, failure) -> {
+        return reader.read(key).whenComplete((found, failure) -> {
             if (failure != null || closed || !freshness.follows()) {
                 entries.drop(ticket);
             } else {

@@ -28,7 +28,7 @@ final class CoherentNearCache implements LocalCopies {
     private final Owner owner;
     private final NearEntries entries;
     private final ValidatedNearCache validated;
-    private final Caution caution;
+    private final LoanAdmission admission;
     private final LongAdder hits = new LongAdder();
     private final LongAdder hitsOfGet = new LongAdder();
     private final LongAdder recalls = new LongAdder();
@@ -43,7 +43,7 @@ final class CoherentNearCache implements LocalCopies {
         this.owner = owner;
         this.entries = new NearEntries(limits);
         this.validated = new ValidatedNearCache(connection, namespace, entries);
-        this.caution = new Caution(connection.nanoTime());
+        this.admission = new LoanAdmission(connection.nanoTime());
     }
 
     Namespace namespace() {
@@ -67,7 +67,7 @@ final class CoherentNearCache implements LocalCopies {
     public void hit(Copy copy) {
         copy.used();
         hits.increment();
-        if (copy.hits < Caution.HITS_MIN) {
+        if (copy.hits < LoanAdmission.HITS_MIN) {
             copy.hits++;
         }
         int place = copy.fingerprint & (SAMPLE_KEYS - 1);
@@ -77,14 +77,14 @@ final class CoherentNearCache implements LocalCopies {
     }
 
     @Override
-    public CompletionStage<Found> get(Key key) {
+    public CompletionStage<Found> read(Key key) {
         var copy = entries.copy(key);
         if (copy != null && isLent(copy)) {
             hitsOfGet.increment();
             hit(copy);
             return CompletableFuture.completedStage(copy.found);
         }
-        return validated.get(key).thenApply(found -> {
+        return validated.read(key).thenApply(found -> {
             if (found.entry().filter(entry -> !entry.lifetime().hasLease()).isPresent()) {
                 consider(key);
             }
@@ -96,7 +96,7 @@ final class CoherentNearCache implements LocalCopies {
         var copy = entries.copy(key);
         if (copy != null && connection.stamp() != 0 && !isLent(copy)) {
             copy.reads++;
-            if (caution.allows(copy, connection.nanoTime())) {
+            if (admission.allows(copy, connection.nanoTime())) {
                 owner.want(this, copy);
             }
         }
@@ -113,7 +113,7 @@ final class CoherentNearCache implements LocalCopies {
     private void giveBack(@Nullable Copy copy) {
         if (copy != null && copy.loan != null) {
             copy.loan = null;
-            caution.recalled(copy);
+            admission.recalled(copy);
             copy.reads = 0;
             copy.hits = 0;
             recalls.increment();

@@ -24,7 +24,7 @@ public final class Copy extends EvictionOrder.Item {
     volatile @Nullable Object alias;
     /** The reads from the cluster that have found this revision, since the last recall. */
     int reads;
-    /** The hits of the present loan, up to {@link Caution#HITS_MIN}. */
+    /** The hits of the present loan, up to {@link LoanAdmission#HITS_MIN}. */
     int hits;
 
     /** The bytes by which the shared value exceeds its stored form. Guarded by the lock of the owner. */

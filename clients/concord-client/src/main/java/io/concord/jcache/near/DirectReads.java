@@ -5,10 +5,10 @@ import io.concord.core.operation.DataOutcome.Found;
 import java.util.concurrent.CompletionStage;
 
 /** Reads every entry from the cluster, and keeps nothing. */
-record DirectReads(Reader reader) implements NearCache {
+record DirectReads(ClusterReader reader) implements NearCache {
     @Override
-    public CompletionStage<Found> get(Key key) {
-        return reader.get(key);
+    public CompletionStage<Found> read(Key key) {
+        return reader.read(key);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class LoanState {
 
     private static final long RENEW_NANOS = TimeUnit.MILLISECONDS.toNanos(Hold.TERM_MILLIS / 4);
     private static final long CONFIRM_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long WISH_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long BORROW_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long REFUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -72,9 +72,9 @@ final class LoanState {
     }
 
     private final Set<BorrowSafeguard> safeguards;
-    private final Wishes wishes = new Wishes();
+    private final BorrowQueue borrowQueue = new BorrowQueue();
     private String client;
-    private Lateness lateness;
+    private SlowClientBackoff backoff;
     private Loan.Term term;
     private @Nullable Holder holder;
     private @Nullable Sent underWay;
@@ -83,39 +83,39 @@ final class LoanState {
     private int failures;
     private long sentNanos;
     private long tripNanos;
-    private long restEndNanos;
+    private long pauseEndNanos;
     private long usedNanos;
     private long reportedNanos;
 
     LoanState(String client, Set<BorrowSafeguard> safeguards, long nowNanos) {
         this.client = client;
         this.safeguards = safeguards;
-        lateness = new Lateness(nowNanos);
+        backoff = new SlowClientBackoff(nowNanos);
         term = new Loan.Term(nowNanos);
         sentNanos = nowNanos - RENEW_NANOS;
-        restEndNanos = nowNanos;
+        pauseEndNanos = nowNanos;
         reportedNanos = nowNanos;
     }
 
     void open(CoherentNearCache cache) {
-        wishes.open(cache);
+        borrowQueue.open(cache);
     }
 
     void close(CoherentNearCache cache, long nowNanos) {
-        wishes.close(cache);
+        borrowQueue.close(cache);
         // Only a new holder can forget a namespace.
         if (holder != null
                 && (holder.named.size() == Hold.WANTED_MAX
                         || holder.named.stream()
-                                .allMatch(named -> wishes.caches(named).isEmpty()))) {
+                                .allMatch(named -> borrowQueue.caches(named).isEmpty()))) {
             leave(nowNanos);
         }
     }
 
     void want(CoherentNearCache cache, Copy copy, long nowNanos) {
-        if (suspensions == 0 && nowNanos - restEndNanos >= 0) {
+        if (suspensions == 0 && nowNanos - pauseEndNanos >= 0) {
             usedNanos = nowNanos;
-            wishes.add(cache, copy, nowNanos);
+            borrowQueue.add(cache, copy, nowNanos);
         }
     }
 
@@ -128,8 +128,8 @@ final class LoanState {
     /** Borrows again, like a client that has never been late. */
     void resume(long nowNanos) {
         suspensions--;
-        lateness = new Lateness(nowNanos);
-        restEndNanos = nowNanos;
+        backoff = new SlowClientBackoff(nowNanos);
+        pauseEndNanos = nowNanos;
     }
 
     /** Drops all loans. A new cluster reuses the ids of holders, so only a new name keeps late holds from changing the next holder. */
@@ -142,13 +142,13 @@ final class LoanState {
 
     /** Returns the time until the next hold is due, or {@link #NEVER}. */
     long waitNanos(long nowNanos) {
-        if (underWay != null || (holder == null && wishes.isEmpty())) {
+        if (underWay != null || (holder == null && borrowQueue.isEmpty())) {
             return NEVER;
         }
         return Math.max(0, sentNanos + gapNanos() - nowNanos);
     }
 
-    /** Writers wait for confirmations. Wishes can wait, and do so for longer if the cluster is slow. */
+    /** Writers wait for confirmations. New loans can wait, and do so for longer if the cluster is slow. */
     private long gapNanos() {
         if (failures > 0) {
             return Math.min(RENEW_NANOS, failures * RETRY_NANOS);
@@ -156,7 +156,7 @@ final class LoanState {
         if (holder != null && holder.mustConfirm) {
             return CONFIRM_GAP_NANOS;
         }
-        return wishes.isEmpty() ? RENEW_NANOS : Math.min(RENEW_NANOS, WISH_GAP_NANOS + 2 * tripNanos);
+        return borrowQueue.isEmpty() ? RENEW_NANOS : Math.min(RENEW_NANOS, BORROW_GAP_NANOS + 2 * tripNanos);
     }
 
     /** Returns the hold to send now, if any. The driver must report its end to {@link #answered}. */
@@ -183,7 +183,7 @@ final class LoanState {
         var caches = new ArrayList<Hold.Cache>();
         var wanted = new ArrayList<Copy>();
         Namespace added = null;
-        for (var cache : wishes.take(present.named).entrySet()) {
+        for (var cache : borrowQueue.take(present.named).entrySet()) {
             added = present.named.add(cache.getKey()) ? cache.getKey() : added;
             wanted.addAll(cache.getValue());
             caches.add(new Hold.Cache(
@@ -211,16 +211,16 @@ final class LoanState {
         } else if (outcome instanceof BatchOutcome.Failed failed && failed.effect() == ErrorCode.Effect.REFUSED) {
             refused(sent, nowNanos);
         } else if (holder == null) {
-            wishes.clear();
+            borrowQueue.clear();
         }
         handleRecalls();
     }
 
     private void held(Sent sent, DataOutcome.Held held, long nowNanos) {
         if (held.holder() == DataOutcome.Held.NO_HOLDER
-                || (holder != null && holder.mustConfirm && lateness.isLate(nowNanos - holder.clearNanos, nowNanos))) {
+                || (holder != null && holder.mustConfirm && backoff.isLate(nowNanos - holder.clearNanos, nowNanos))) {
             leave(nowNanos);
-            restEndNanos = lateness.rest(nowNanos);
+            pauseEndNanos = backoff.pause(nowNanos);
             return;
         }
         var present = holder == null ? new Holder(held.holder()) : holder;
@@ -242,7 +242,7 @@ final class LoanState {
             if (millis > 0) {
                 var copy = sent.wanted.get(i);
                 copy.loan = new Loan(term, end(fromNanos, lacks(BorrowSafeguard.END_WITH_ENTRY) ? NEVER : millis));
-                wishes.remove(copy);
+                borrowQueue.remove(copy);
             }
         }
     }
@@ -255,9 +255,9 @@ final class LoanState {
     private void refused(Sent sent, long nowNanos) {
         if (holder != null && sent.added != null) {
             holder.named.remove(sent.added);
-            wishes.bar(sent.added, nowNanos + REFUSED_NANOS);
+            borrowQueue.bar(sent.added, nowNanos + REFUSED_NANOS);
         } else {
-            restEndNanos = holder == null ? nowNanos + REFUSED_NANOS : nowNanos;
+            pauseEndNanos = holder == null ? nowNanos + REFUSED_NANOS : nowNanos;
             leave(nowNanos);
         }
     }
@@ -279,7 +279,7 @@ final class LoanState {
         }
         reportedNanos = nowNanos;
         var hits = present.named.stream()
-                .flatMap(named -> wishes.caches(named).stream())
+                .flatMap(named -> borrowQueue.caches(named).stream())
                 .map(CoherentNearCache::report)
                 .filter(some -> some.count() > 0)
                 .toList();
@@ -310,7 +310,7 @@ final class LoanState {
                 if (!lacks(BorrowSafeguard.DROP_BEFORE_CONFIRMING)) {
                     recalls.recalled()
                             .forEach(keys ->
-                                    wishes.caches(keys.namespace()).forEach(cache -> cache.recall(keys.keys())));
+                                    borrowQueue.caches(keys.namespace()).forEach(cache -> cache.recall(keys.keys())));
                 }
                 present.dropped = recalls.number();
                 present.mustConfirm |= !recalls.recalled().isEmpty();
@@ -332,7 +332,7 @@ final class LoanState {
         holder = null;
         underWay = null;
         failures = 0;
-        wishes.clear();
+        borrowQueue.clear();
     }
 
     private boolean lacks(BorrowSafeguard safeguard) {

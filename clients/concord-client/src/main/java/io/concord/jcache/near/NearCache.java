@@ -23,7 +23,7 @@ public interface NearCache extends AutoCloseable, NearCacheStatistics {
      *
      * @return fails as a read of the {@link StoreConnection} does
      */
-    CompletionStage<Found> get(Key key);
+    CompletionStage<Found> read(Key key);
 
     /** Returns whether a read may return an entry that has changed since. */
     boolean isBounded();
@@ -60,7 +60,7 @@ public interface NearCache extends AutoCloseable, NearCacheStatistics {
 
     /** Returns a near cache that keeps nothing: every read goes to the cluster. */
     static NearCache none(StoreConnection connection, Namespace namespace) {
-        return new DirectReads(new Reader(connection, namespace));
+        return new DirectReads(new ClusterReader(connection, namespace));
     }
 
     /**
@@ -82,6 +82,6 @@ public interface NearCache extends AutoCloseable, NearCacheStatistics {
     static BoundedNearCache bounded(
             StoreConnection connection, Namespace namespace, NearLimits limits, Duration bound, LongSupplier nanos) {
         return new BoundedNearCache(
-                new Reader(connection, namespace), new NearEntries(limits), new Freshness(bound, nanos));
+                new ClusterReader(connection, namespace), new NearEntries(limits), new Freshness(bound, nanos));
     }
 }

@@ -14,20 +14,20 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>A cluster never reuses a revision, so such a read is linearizable. It saves bytes, but no round trip.
  */
 final class ValidatedNearCache implements NearCache {
-    private final Reader reader;
+    private final ClusterReader reader;
     private final NearEntries entries;
     private final AtomicInteger forgottenClusters = new AtomicInteger();
     private volatile boolean closed;
 
     ValidatedNearCache(StoreConnection connection, Namespace namespace, NearEntries entries) {
-        this.reader = new Reader(connection, namespace);
+        this.reader = new ClusterReader(connection, namespace);
         this.entries = entries;
     }
 
     @Override
-    public CompletionStage<Found> get(Key key) {
+    public CompletionStage<Found> read(Key key) {
         var ticket = entries.begin(key);
-        return read(key).whenComplete((found, failure) -> {
+        return readFromCluster(key).whenComplete((found, failure) -> {
             if (failure != null || closed) {
                 entries.drop(ticket);
             } else if (found.entry().isEmpty()) {
@@ -67,14 +67,14 @@ final class ValidatedNearCache implements NearCache {
     }
 
     /** Reads again if a new cluster may have compared the revision: it can have the same one for another value. */
-    private CompletionStage<Found> read(Key key) {
+    private CompletionStage<Found> readFromCluster(Key key) {
         int forgotten = forgottenClusters.get();
         var known = entries.get(key);
         return known.isEmpty()
-                ? reader.get(key)
-                : reader.getIfChanged(key, known.get().entry().orElseThrow().revision(), known.get())
+                ? reader.read(key)
+                : reader.readIfChanged(key, known.get().entry().orElseThrow().revision(), known.get())
                         .thenCompose(found -> forgotten == forgottenClusters.get()
                                 ? CompletableFuture.completedStage(found)
-                                : reader.get(key));
+                                : reader.read(key));
     }
 }

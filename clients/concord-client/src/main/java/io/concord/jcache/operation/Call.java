@@ -97,12 +97,12 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
     }
 
     /** Updates an entry, ordered as in {@link #inTurn}. */
-    <R> CompletionStage<Done<R>> updateInTurn(Key name, Function<EntryState<V>, Decision<R>> decide) {
+    <R> CompletionStage<OperationResult<R>> updateInTurn(Key name, Function<EntryState<V>, Decision<R>> decide) {
         return inTurn(List.of(name), turn -> turn.update(name, decide));
     }
 
     /** Like {@link #updateInTurn}, for a change that happens only if the entry meets a condition. One request may be enough. */
-    <R> CompletionStage<Done<R>> updateIf(
+    <R> CompletionStage<OperationResult<R>> updateIf(
             Key name, Predicate<EntryState<V>> condition, Function<EntryState<V>, Decision<R>> decide) {
         // A CacheWriter is called before the store is, so the state must be current.
         return wiring.writer().isConfigured()
@@ -110,12 +110,12 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
                 : new EntryUpdate<>(access(), name, timeout, decide).runFromRecent(condition);
     }
 
-    public <R> CompletionStage<Done<R>> update(Key name, Function<EntryState<V>, Decision<R>> decide) {
+    public <R> CompletionStage<OperationResult<R>> update(Key name, Function<EntryState<V>, Decision<R>> decide) {
         return new EntryUpdate<>(access(), name, timeout, decide).run();
     }
 
     /** Returns the result once the synchronous listeners were notified of the change. */
-    public <R> CompletionStage<R> onceNotified(CompletionStage<Done<R>> done) {
+    public <R> CompletionStage<R> onceNotified(CompletionStage<OperationResult<R>> done) {
         return done.thenCompose(change -> change.revision() == 0
                 ? CompletableFuture.completedFuture(change.result())
                 : wiring.delivered().apply(change.revision()).thenApply(notified -> change.result()));
@@ -135,7 +135,7 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
      * @param done the change of the entries that the writer accepted
      * @param failure why the writer did not accept the others; null if it accepted all
      */
-    record Part<R>(Done<R> done, @Nullable CacheWriterException failure) {}
+    record Part<R>(OperationResult<R> done, @Nullable CacheWriterException failure) {}
 
     /** Runs a step that calls the application's code. Fails instead if the caller was interrupted. */
     public <R> CompletionStage<R> first(Supplier<CompletionStage<R>> step) {
@@ -144,8 +144,9 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
     }
 
     /** Combines several changes into one, which has their highest revision. */
-    static <R, S> Done<S> all(Collection<Done<R>> changes, S result) {
-        return new Done<>(
-                result, changes.stream().mapToLong(Done::revision).max().orElse(0));
+    static <R, S> OperationResult<S> all(Collection<OperationResult<R>> changes, S result) {
+        return new OperationResult<>(
+                result,
+                changes.stream().mapToLong(OperationResult::revision).max().orElse(0));
     }
 }

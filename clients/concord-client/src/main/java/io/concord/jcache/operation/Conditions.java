@@ -33,7 +33,7 @@ public record Conditions<K, V>(Call<K, V> call) {
         return call.onceNotified(done.thenApply(change -> {
             call.wiring().statistics().get(!change.result().done(), since);
             call.wiring().statistics().puts(change.result().stored() ? 1 : 0, since);
-            return new Done<>(change.result().done(), change.revision());
+            return new OperationResult<>(change.result().done(), change.revision());
         }));
     }
 
@@ -119,16 +119,16 @@ public record Conditions<K, V>(Call<K, V> call) {
                 : write(key, value, encoded, state);
     }
 
-    private CompletionStage<Done<Replacement<V>>> byStore(
+    private CompletionStage<OperationResult<Replacement<V>>> byStore(
             Key name, Content content, Precondition precondition, Optional<Expiry> expiry) {
         return call.access()
                 .put(name, content, precondition, expiry.orElseThrow(), false)
-                .thenApply(written -> new Done<>(
+                .thenApply(written -> new OperationResult<>(
                         new Replacement<>(written.before(), written.changed(), written.changed()),
                         written.changed() ? written.revision() : 0));
     }
 
-    private Done<Replacement<V>> counted(Done<Replacement<V>> change, long since, boolean hit) {
+    private OperationResult<Replacement<V>> counted(OperationResult<Replacement<V>> change, long since, boolean hit) {
         call.wiring().statistics().get(hit, since);
         call.wiring().statistics().puts(change.result().stored() ? 1 : 0, since);
         return change;

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unreadableIsMiss whether an entry that cannot be decoded counts as a miss; otherwise it is an error
  * @param resultType the type of a cached method's result, for which outdated values are misses; null for plain entries
- * @param near the near cache that {@link Access#look} reads. Every write of an entry, and every read that a decision depends on,
+ * @param near the near cache that {@link Access#read} reads. Every write of an entry, and every read that a decision depends on,
  *     invalidates the entry there, whatever the answer
  */
 public record EntryStore<K, V>(
@@ -138,7 +138,7 @@ public record EntryStore<K, V>(
          * Reads the entry from the cluster, for callers that decide what to change. Also removes it from the near cache, which
          * may have an older one: if the caller's condition fails, its next read shows why.
          */
-        public CompletionStage<EntryState<V>> get(Key key) {
+        public CompletionStage<EntryState<V>> readFromCluster(Key key) {
             var get = new BatchOperation.Get(store.at(key), false);
             return answered(
                     () -> store.connection.read(get, left).whenComplete((reply, failure) -> store.near.invalidate(key)),
@@ -158,35 +158,35 @@ public record EntryStore<K, V>(
         }
 
         /** Reads the entry, possibly from memory, for callers that change nothing. */
-        public CompletionStage<EntryState<V>> look(Key key) {
-            return store.opening.whenOpen(() -> store.near.get(key), MISS).thenApplyAsync(this::found, where);
+        public CompletionStage<EntryState<V>> read(Key key) {
+            return store.opening.whenOpen(() -> store.near.read(key), MISS).thenApplyAsync(this::found, where);
         }
 
         public CompletionStage<EntryState<V>> getAndTouch(Key key, Expiry expiry) {
             return write(new DataOperation.GetAndTouch(store.at(key), expiry), Access::forgetNothing, this::found);
         }
 
-        /** Returns whether there is an entry. Reads from memory if {@link #look} may do so, so that both give the same answer. */
-        public CompletionStage<Boolean> sees(Key key) {
+        /** Returns whether there is an entry. Reads from memory if {@link #read} may do so, so that both give the same answer. */
+        public CompletionStage<Boolean> exists(Key key) {
             if (store.unreadableIsMiss) {
-                return look(key).thenApply(EntryState::isPresent);
+                return read(key).thenApply(EntryState::isPresent);
             }
             return store.near.isBounded()
                     ? store.opening
-                            .whenOpen(() -> store.near.get(key))
+                            .whenOpen(() -> store.near.read(key))
                             .thenApplyAsync(found -> found.entry().isPresent(), where)
-                    : contains(key);
+                    : existsInCluster(key);
         }
 
         /** Returns whether the cluster has an entry, even one that cannot be decoded. */
-        public CompletionStage<Boolean> contains(Key key) {
-            return read(
+        public CompletionStage<Boolean> existsInCluster(Key key) {
+            return sendRead(
                     new BatchOperation.Contains(store.at(key), false),
                     outcome -> ((BatchOutcome.Contained) outcome).present());
         }
 
         /** Creates or replaces an entry. {@code returning} requests the previous one. */
-        public CompletionStage<Written<V>> put(
+        public CompletionStage<WriteResult<V>> put(
                 Key key, Content content, Precondition precondition, Expiry expiry, boolean returning) {
             return write(
                     new DataOperation.Put(
@@ -201,8 +201,8 @@ public record EntryStore<K, V>(
         }
 
         /** Stores a loaded value, unless its key has changed since the stamp. If refused, completes with the current entry. */
-        CompletionStage<Written<V>> fill(Key key, Step.Fill fill, Precondition precondition) {
-            var unstored = new Written<V>(false, 0, 0, EntryState.absent());
+        CompletionStage<WriteResult<V>> fill(Key key, Step.Fill fill, Precondition precondition) {
+            var unstored = new WriteResult<V>(false, 0, 0, EntryState.absent());
             var content = fill.content();
             if (fill.stamp() == 0) {
                 return store.opening.admitsUnstampedLoad() && store.connection.stamp() == 0
@@ -214,7 +214,7 @@ public record EntryStore<K, V>(
             return write(new DataOperation.Fill(put, fill.stamp()), () -> store.near.invalidate(key), this::written)
                     // After a restore or an upgrade, the namespace exists, but must be opened as a cache again.
                     .exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.NAMESPACE_NOT_FOUND)
-                            ? contains(key)
+                            ? existsInCluster(key)
                                     .thenCompose(exists -> store.opening.reopen())
                                     .thenApplyAsync(open -> unstored, where)
                             : CompletableFuture.failedFuture(failure));
@@ -222,13 +222,13 @@ public record EntryStore<K, V>(
 
         /** Reads the entry, and claims its load if it is missing. Completes with empty if another loader has the claim. */
         CompletionStage<Optional<EntryState<V>>> claim(Key key, long loader, int millis) {
-            return read(
+            return sendRead(
                     new BatchOperation.Claim(store.at(key), loader, millis),
                     outcome ->
                             outcome instanceof BatchOutcome.Loading ? Optional.empty() : Optional.of(found(outcome)));
         }
 
-        public CompletionStage<Written<V>> delete(Key key, Precondition precondition, boolean returning) {
+        public CompletionStage<WriteResult<V>> delete(Key key, Precondition precondition, boolean returning) {
             return write(
                     new DataOperation.Delete(store.at(key), precondition, returning),
                     () -> store.near.invalidate(key),
@@ -253,7 +253,8 @@ public record EntryStore<K, V>(
 
         /** Returns the entries of a range that follow a key, by ascending key; null for the first ones. */
         public CompletionStage<Page<K, V>> page(KeyRange range, @Nullable Key after) {
-            return read(new BatchOperation.Scan(store.namespace, range, after, PAGE_ENTRIES, false, false), this::page);
+            return sendRead(
+                    new BatchOperation.Scan(store.namespace, range, after, PAGE_ENTRIES, false, false), this::page);
         }
 
         private EntryState<V> found(Outcome outcome) {
@@ -288,18 +289,18 @@ public record EntryStore<K, V>(
             }
         }
 
-        private Written<V> written(Outcome outcome) {
+        private WriteResult<V> written(Outcome outcome) {
             if (outcome instanceof DataOutcome.Written written) {
-                return new Written<>(true, written.revision(), written.version(), store.state(written.previous()));
+                return new WriteResult<>(true, written.revision(), written.version(), store.state(written.previous()));
             }
             if (outcome instanceof DataOutcome.Deleted deleted) {
-                return new Written<>(deleted.existed(), deleted.revision(), 0, store.state(deleted.previous()));
+                return new WriteResult<>(deleted.existed(), deleted.revision(), 0, store.state(deleted.previous()));
             }
             var failed = (Refusal.PreconditionFailed) outcome;
-            return new Written<>(false, failed.revision(), 0, store.state(failed.current()));
+            return new WriteResult<>(false, failed.revision(), 0, store.state(failed.current()));
         }
 
-        private <R> CompletionStage<R> read(BatchOperation.Read read, Function<Outcome, R> result) {
+        private <R> CompletionStage<R> sendRead(BatchOperation.Read read, Function<Outcome, R> result) {
             return answered(() -> store.connection.read(read, left), result);
         }
 

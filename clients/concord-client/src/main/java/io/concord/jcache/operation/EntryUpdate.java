@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
 record EntryUpdate<V, R>(
         EntryStore.Access<?, V> access, Key key, Duration timeout, Function<EntryState<V>, Decision<R>> decide) {
 
-    CompletionStage<Done<R>> run() {
+    CompletionStage<OperationResult<R>> run() {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        return access.within(timeout).get(key).thenCompose(state -> attempt(state, deadlineNanos));
+        return access.within(timeout).readFromCluster(key).thenCompose(state -> attempt(state, deadlineNanos));
     }
 
     /** Skips the read if this cache remembers the entry and the remembered state meets the condition. */
-    CompletionStage<Done<R>> runFromRecent(Predicate<EntryState<V>> condition) {
+    CompletionStage<OperationResult<R>> runFromRecent(Predicate<EntryState<V>> condition) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         return CompletableFuture.completedFuture(key)
                 .thenApplyAsync(name -> access.recent(name).filter(condition), access.where())
                 .thenCompose(recent -> recent.isPresent() ? attempt(recent.get(), deadlineNanos) : run());
     }
 
-    private CompletionStage<Done<R>> attempt(EntryState<V> state, long deadlineNanos) {
+    private CompletionStage<OperationResult<R>> attempt(EntryState<V> state, long deadlineNanos) {
         if (!access.where().isWaiting()) {
             return EntryStore.interrupted();
         }
@@ -44,16 +44,16 @@ record EntryUpdate<V, R>(
         return decided(state, decision, deadlineNanos + now - since, now);
     }
 
-    private CompletionStage<Done<R>> decided(
+    private CompletionStage<OperationResult<R>> decided(
             EntryState<V> state, Decision<R> decision, long deadlineNanos, long nowNanos) {
         var left = Duration.ofNanos(Math.max(0, deadlineNanos - nowNanos));
         var taken = taken(access.within(left), decision.step(), state);
         if (taken == null) {
-            return CompletableFuture.completedFuture(Done.unchanged(decision.result()));
+            return CompletableFuture.completedFuture(OperationResult.unchanged(decision.result()));
         }
         return taken.thenCompose(written -> {
             if (written.changed()) {
-                return CompletableFuture.completedFuture(new Done<>(decision.result(), written.revision()));
+                return CompletableFuture.completedFuture(new OperationResult<>(decision.result(), written.revision()));
             }
             if (System.nanoTime() - deadlineNanos > 0) {
                 return CompletableFuture.failedFuture(new UnavailableException(
@@ -67,7 +67,7 @@ record EntryUpdate<V, R>(
     }
 
     /** Returns null if there is nothing to do. A touch of an entry that has changed meanwhile is dropped, and counts as done. */
-    private @Nullable CompletionStage<Written<V>> taken(
+    private @Nullable CompletionStage<WriteResult<V>> taken(
             EntryStore.Access<?, V> access, Step step, EntryState<V> state) {
         if (step instanceof Step.Write write) {
             return access.put(key, write.content(), state.unchanged(), write.expiry(), true);
@@ -76,19 +76,19 @@ record EntryUpdate<V, R>(
             return access.delete(key, state.unchanged(), true)
                     .thenApply(
                             written -> state.revision() == 0 && written.before().revision() == 0
-                                    ? new Written<>(true, 0, 0, state)
+                                    ? new WriteResult<>(true, 0, 0, state)
                                     : written);
         }
         if (step instanceof Step.Fill fill) {
             // A value that was loaded too late is dropped.
             return access.fill(key, fill, state.unchanged())
                     .thenApply(written -> !written.changed() && written.before().revision() == state.revision()
-                            ? new Written<>(true, 0, 0, state)
+                            ? new WriteResult<>(true, 0, 0, state)
                             : written);
         }
         if (step instanceof Step.Touch touch) {
             return access.touch(key, state.unchanged(), touch.expiry())
-                    .thenApply(touched -> new Written<>(true, 0, state.version(), state));
+                    .thenApply(touched -> new WriteResult<>(true, 0, state.version(), state));
         }
         return null;
     }

@@ -4,7 +4,7 @@ import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.transport.Failure;
+import io.concord.transport.runtime.Failure;
 
 /** Converts the failures of a connection to the exceptions of JCache. */
 public final class Exceptions {

@@ -3,7 +3,7 @@ package io.concord.jcache.operation;
 import io.concord.core.model.Escaped;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.transport.Timer;
+import io.concord.transport.runtime.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

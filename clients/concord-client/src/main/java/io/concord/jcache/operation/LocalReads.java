@@ -32,13 +32,13 @@ public final class LocalReads<V> {
     }
 
     /** Returns the value and counts a hit. Returns null if the caller must use {@link Reads}, which also reports all errors. */
-    public @Nullable V get(@Nullable Object key) {
-        return get(key, name -> true, () -> null);
+    public @Nullable V read(@Nullable Object key) {
+        return read(key, name -> true, () -> null);
     }
 
     // Justification: the value comes from the codec of this cache.
     @SuppressWarnings("unchecked")
-    public @Nullable V get(@Nullable Object key, Predicate<Key> usable, Supplier<@Nullable Type> resultType) {
+    public @Nullable V read(@Nullable Object key, Predicate<Key> usable, Supplier<@Nullable Type> resultType) {
         if (copies == null || key == null) {
             return null;
         }

@@ -17,36 +17,36 @@ import java.util.concurrent.CompletionStage;
  * answers within a bound of staleness.
  */
 public record Reads<K, V>(Call<K, V> call) {
-    private record Looked<K, V>(K key, EntryState<V> state) {}
+    private record KeyState<K, V>(K key, EntryState<V> state) {}
 
     /**
-     * Returns whether there is an entry. Reads from the same place as {@link #get}, so that the two agree within a bound of
+     * Returns whether there is an entry. Reads from the same place as {@link #read}, so that the two agree within a bound of
      * staleness.
      */
     public CompletionStage<Boolean> containsKey(K key) {
         var name = call.name(key);
-        if (looks()) {
-            return call.access().sees(name);
+        if (keepsTimeToLive()) {
+            return call.access().exists(name);
         }
         return call.wiring().store().unreadableIsMiss()
-                ? call.access().get(name).thenApply(EntryState::isPresent)
-                : call.access().contains(name);
+                ? call.access().readFromCluster(name).thenApply(EntryState::isPresent)
+                : call.access().existsInCluster(name);
     }
 
     /** Returns whether reads never change the time to live, and therefore need not go to the cluster. */
-    boolean looks() {
+    boolean keepsTimeToLive() {
         var expiry = call.wiring().expiry();
         return expiry.isFixed() && expiry.fixedForAccess().isEmpty();
     }
 
     /** Returns the entry; if there is none, the value from the loader. */
-    public CompletionStage<EntryState<V>> get(K key) {
-        return get(key, call.name(key));
+    public CompletionStage<EntryState<V>> read(K key) {
+        return read(key, call.name(key));
     }
 
-    CompletionStage<EntryState<V>> get(K key, Key name) {
+    CompletionStage<EntryState<V>> read(K key, Key name) {
         long since = System.nanoTime();
-        return uncounted(key, name).thenCompose(state -> {
+        return readUncounted(key, name).thenCompose(state -> {
             call.wiring().statistics().get(state.isPresent(), since);
             return state.isPresent() || !call.wiring().loader().onMiss()
                     ? CompletableFuture.completedFuture(state)
@@ -55,9 +55,9 @@ public record Reads<K, V>(Call<K, V> call) {
     }
 
     /** Returns the entry without the loader and the statistics. */
-    CompletionStage<EntryState<V>> uncounted(K key, Key name) {
-        return accessed(name).thenApply(state -> {
-            if (state.isPresent() && call.wiring().store().near() instanceof LocalCopies copies && looks()) {
+    CompletionStage<EntryState<V>> readUncounted(K key, Key name) {
+        return readAndTouch(name).thenApply(state -> {
+            if (state.isPresent() && call.wiring().store().near() instanceof LocalCopies copies && keepsTimeToLive()) {
                 copies.alias(name, key);
             }
             return state;
@@ -65,9 +65,9 @@ public record Reads<K, V>(Call<K, V> call) {
     }
 
     /** Returns the entry without calling the loader. */
-    public CompletionStage<EntryState<V>> getStored(K key) {
+    public CompletionStage<EntryState<V>> readStored(K key) {
         long since = System.nanoTime();
-        return accessed(call.name(key)).thenApply(state -> {
+        return readAndTouch(call.name(key)).thenApply(state -> {
             call.wiring().statistics().get(state.isPresent(), since);
             return state;
         });
@@ -77,15 +77,15 @@ public record Reads<K, V>(Call<K, V> call) {
     public CompletionStage<Map<K, V>> getAll(Set<? extends K> keys) {
         call.wiring().arguments().keys(keys);
         long since = System.nanoTime();
-        return Pipeline.each(new HashSet<K>(keys), this::looked).thenCompose(all -> {
+        return Pipeline.each(new HashSet<K>(keys), this::readWithKey).thenCompose(all -> {
             var found = new HashMap<K, V>();
-            var missing = new HashMap<K, Looked<K, V>>();
-            all.forEach(looked -> {
-                var value = looked.state().value();
+            var missing = new HashMap<K, KeyState<K, V>>();
+            all.forEach(entry -> {
+                var value = entry.state().value();
                 if (value == null) {
-                    missing.put(looked.key(), looked);
+                    missing.put(entry.key(), entry);
                 } else {
-                    found.put(looked.key(), value);
+                    found.put(entry.key(), value);
                 }
             });
             call.wiring().statistics().gets(found.size(), missing.size(), since);
@@ -95,20 +95,20 @@ public record Reads<K, V>(Call<K, V> call) {
         });
     }
 
-    private CompletionStage<Looked<K, V>> looked(K key) {
+    private CompletionStage<KeyState<K, V>> readWithKey(K key) {
         var name = call.name(key);
-        return accessed(name).thenApply(state -> new Looked<>(key, state));
+        return readAndTouch(name).thenApply(state -> new KeyState<>(key, state));
     }
 
     /** Reads an entry and applies the access expiry. Reads from memory only if there is no access expiry. */
-    private CompletionStage<EntryState<V>> accessed(Key name) {
+    private CompletionStage<EntryState<V>> readAndTouch(Key name) {
         var expiry = call.wiring().expiry();
         if (expiry.isFixed()) {
             return expiry.fixedForAccess()
                     .map(ttl -> call.access().getAndTouch(name, ttl))
-                    .orElseGet(() -> call.access().look(name));
+                    .orElseGet(() -> call.access().read(name));
         }
-        return call.access().get(name).thenCompose(state -> touched(name, state));
+        return call.access().readFromCluster(name).thenCompose(state -> touched(name, state));
     }
 
     /** Counts an entry that an iterator returns as a hit, and applies the access expiry. */
@@ -140,7 +140,7 @@ public record Reads<K, V>(Call<K, V> call) {
                 : call.onceNotified(keepIfRoom(key, miss, value, stamp));
     }
 
-    private CompletionStage<Map<K, V>> withLoaded(Map<K, V> found, Map<K, Looked<K, V>> missing) {
+    private CompletionStage<Map<K, V>> withLoaded(Map<K, V> found, Map<K, KeyState<K, V>> missing) {
         long stamp = call.stamp();
         var loaded = call.wiring().loader().loadAll(missing.keySet());
         var kept = Pipeline.each(
@@ -154,15 +154,15 @@ public record Reads<K, V>(Call<K, V> call) {
         }));
     }
 
-    private CompletionStage<Done<Map.Entry<K, V>>> kept(Looked<K, V> miss, V loaded, long stamp) {
+    private CompletionStage<OperationResult<Map.Entry<K, V>>> kept(KeyState<K, V> miss, V loaded, long stamp) {
         return keepIfRoom(miss.key(), miss.state(), loaded, stamp).thenApply(done -> {
             var value = done.result().value();
-            return new Done<>(Map.entry(miss.key(), value == null ? loaded : value), done.revision());
+            return new OperationResult<>(Map.entry(miss.key(), value == null ? loaded : value), done.revision());
         });
     }
 
     /** Like {@link #keep}, but completes with the value if the cache is full or the value is too large. */
-    private CompletionStage<Done<EntryState<V>>> keepIfRoom(K key, EntryState<V> miss, V value, long stamp) {
+    private CompletionStage<OperationResult<EntryState<V>>> keepIfRoom(K key, EntryState<V> miss, V value, long stamp) {
         return CompletableFuture.completedFuture(value)
                 .thenCompose(loaded -> keep(key, miss, loaded, stamp))
                 .exceptionallyCompose(failure -> {
@@ -171,7 +171,7 @@ public record Reads<K, V>(Call<K, V> call) {
                         return CompletableFuture.failedFuture(failure);
                     }
                     call.wiring().loader().notStored(call.wiring().store().namespace(), cause);
-                    return CompletableFuture.completedFuture(Done.unchanged(new EntryState<>(value, 0, 0)));
+                    return CompletableFuture.completedFuture(OperationResult.unchanged(new EntryState<>(value, 0, 0)));
                 });
     }
 
@@ -183,21 +183,21 @@ public record Reads<K, V>(Call<K, V> call) {
     }
 
     /** Stores a loaded value, unless its key has changed since the stamp. Completes with the existing entry, if any. */
-    CompletionStage<Done<EntryState<V>>> keep(K key, EntryState<V> miss, V value, long stamp) {
+    CompletionStage<OperationResult<EntryState<V>>> keep(K key, EntryState<V> miss, V value, long stamp) {
         var name = call.name(key);
         var unstored = new EntryState<>(value, 0, 0);
         var expiry = call.wiring().expiry().forCreation();
         if (expiry.isEmpty()) {
-            return CompletableFuture.completedFuture(Done.unchanged(unstored));
+            return CompletableFuture.completedFuture(OperationResult.unchanged(unstored));
         }
         return call.access()
                 .fill(name, new Step.Fill(call.encoded(name, key, value), expiry.get(), stamp), miss.unchanged())
                 .thenApply(written -> {
                     if (written.changed()) {
-                        return new Done<>(
+                        return new OperationResult<>(
                                 new EntryState<>(value, written.revision(), written.version()), written.revision());
                     }
-                    return Done.unchanged(written.before().isPresent() ? written.before() : unstored);
+                    return OperationResult.unchanged(written.before().isPresent() ? written.before() : unstored);
                 });
     }
 }

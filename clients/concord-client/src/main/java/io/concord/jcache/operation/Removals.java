@@ -35,7 +35,7 @@ public record Removals<K, V>(Call<K, V> call) {
         return call.onceNotified(deleted.thenApply(written -> {
             var removed = hasRemoved(written);
             call.wiring().statistics().removals(removed ? 1 : 0, since);
-            return new Done<>(removed, written.changed() ? written.revision() : 0);
+            return new OperationResult<>(removed, written.changed() ? written.revision() : 0);
         }));
     }
 
@@ -59,13 +59,13 @@ public record Removals<K, V>(Call<K, V> call) {
     /**
      * Removes an entry. Requests the previous value only if an undecodable one counts as a miss, because that must be checked.
      */
-    private CompletionStage<Written<V>> delete(Key name) {
+    private CompletionStage<WriteResult<V>> delete(Key name) {
         return call.access()
                 .delete(name, Precondition.none(), call.wiring().store().unreadableIsMiss());
     }
 
     /** Returns whether an entry was removed that existed for the application. */
-    private boolean hasRemoved(Written<V> written) {
+    private boolean hasRemoved(WriteResult<V> written) {
         return written.changed()
                 && (!call.wiring().store().unreadableIsMiss()
                         || written.before().isPresent());
@@ -91,7 +91,7 @@ public record Removals<K, V>(Call<K, V> call) {
             statistics.get(change.result() != Match.NONE, since);
             count(Count.REMOVED, change.result() == Match.EQUAL ? 1 : 0);
             statistics.removals(change.result() == Match.EQUAL ? 1 : 0, since);
-            return new Done<>(change.result() == Match.EQUAL, change.revision());
+            return new OperationResult<>(change.result() == Match.EQUAL, change.revision());
         }));
     }
 
@@ -125,7 +125,7 @@ public record Removals<K, V>(Call<K, V> call) {
         }
         return call.onceNotified(call.access().deleteAll(range, false).thenApply(deleted -> {
             call.wiring().statistics().removals(deleted.count(), since);
-            return new Done<>(deleted.count(), deleted.count() == 0 ? 0 : deleted.revision());
+            return new OperationResult<>(deleted.count(), deleted.count() == 0 ? 0 : deleted.revision());
         }));
     }
 
@@ -160,15 +160,15 @@ public record Removals<K, V>(Call<K, V> call) {
         }));
     }
 
-    private CompletionStage<Done<Long>> removedAll(Collection<Key> names, long since) {
+    private CompletionStage<OperationResult<Long>> removedAll(Collection<Key> names, long since) {
         return Pipeline.each(names, name -> delete(name)).thenApply(all -> {
             var removed = all.stream().filter(this::hasRemoved).count();
             call.wiring().statistics().removals(removed, since);
-            return new Done<>(
+            return new OperationResult<>(
                     removed,
                     all.stream()
-                            .filter(Written::changed)
-                            .mapToLong(Written::revision)
+                            .filter(WriteResult::changed)
+                            .mapToLong(WriteResult::revision)
                             .max()
                             .orElse(0));
         });

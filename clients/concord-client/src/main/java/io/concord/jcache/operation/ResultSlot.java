@@ -7,10 +7,10 @@ import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.result.ResultStore.Confirmation;
-import io.concord.jcache.result.ResultStore.Filled;
-import io.concord.jcache.result.ResultStore.Look;
+import io.concord.jcache.result.ResultStore.FillResult;
+import io.concord.jcache.result.ResultStore.LoadOwner;
+import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
-import io.concord.jcache.result.ResultStore.Turn;
 import io.concord.jcache.result.Scope;
 import java.lang.reflect.Type;
 import java.util.Set;
@@ -57,41 +57,41 @@ record ResultSlot(
     }
 
     @Override
-    public CompletionStage<Look> read() {
+    public CompletionStage<ReadResult> read() {
         var reads = new Reads<>(reader());
         var found = entries.readsThrough()
-                ? reads.get(entries.stored(key), name)
-                : reads.uncounted(entries.stored(key), name);
-        return found.thenApply(state -> new Look(state.value(), Turn.UNDECIDED));
+                ? reads.read(entries.stored(key), name)
+                : reads.readUncounted(entries.stored(key), name);
+        return found.thenApply(state -> new ReadResult(state.value(), LoadOwner.UNDECIDED));
     }
 
     /** The claim is the only request, unless a read does more than ask the cluster. */
     @Override
-    public CompletionStage<Look> claim(long loader, int millis) {
+    public CompletionStage<ReadResult> claim(long loader, int millis) {
         entries.requireOpen();
         if (entries.readsThrough()) {
             return read();
         }
-        if (entries.stamp() != 0 && wiring().store().near().isOff() && new Reads<>(background()).looks()) {
+        if (entries.stamp() != 0 && wiring().store().near().isOff() && new Reads<>(background()).keepsTimeToLive()) {
             return claimed(loader, millis);
         }
-        return read().thenCompose(look -> look.value() != null || entries.stamp() == 0
-                ? CompletableFuture.completedFuture(look)
+        return read().thenCompose(readResult -> readResult.value() != null || entries.stamp() == 0
+                ? CompletableFuture.completedFuture(readResult)
                 : claimed(loader, millis));
     }
 
     @Override
-    public CompletionStage<Look> claimAgain(long loader, int millis) {
+    public CompletionStage<ReadResult> claimAgain(long loader, int millis) {
         entries.requireOpen();
         return entries.stamp() == 0 ? read() : claimed(loader, millis);
     }
 
-    private CompletionStage<Look> claimed(long loader, int millis) {
+    private CompletionStage<ReadResult> claimed(long loader, int millis) {
         return reader().access()
                 .claim(name, loader, millis)
-                .thenApply(found -> found.map(
-                                state -> new Look(state.value(), state.revision() == 0 ? Turn.MINE : Turn.UNDECIDED))
-                        .orElseGet(() -> new Look(null, Turn.ANOTHERS)))
+                .thenApply(found -> found.map(state -> new ReadResult(
+                                state.value(), state.revision() == 0 ? LoadOwner.THIS_CALLER : LoadOwner.UNDECIDED))
+                        .orElseGet(() -> new ReadResult(null, LoadOwner.OTHER_CALLER)))
                 .exceptionallyCompose(failure -> failure.getCause() instanceof RefusedException
                         ? read()
                         : CompletableFuture.failedFuture(failure));
@@ -103,7 +103,7 @@ record ResultSlot(
     }
 
     @Override
-    public CompletionStage<Filled> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
+    public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
         var content = background()
                 .encoded(
                         name,
@@ -115,12 +115,12 @@ record ResultSlot(
                 && (stamp == 0
                         || wiring().writer().isConfigured()
                         || !wiring().expiry().isFixed())) {
-            return put(value, content).thenApply(put -> new Filled(true, null));
+            return put(value, content).thenApply(put -> new FillResult(true, null));
         }
         long since = System.nanoTime();
         var expiry = wiring().expiry().forCreation();
         if (expiry.isEmpty()) {
-            return CompletableFuture.completedFuture(new Filled(false, null));
+            return CompletableFuture.completedFuture(new FillResult(false, null));
         }
         var fill = new Step.Fill(content, expiry.get(), stamp);
         var access = lenient();
@@ -135,12 +135,12 @@ record ResultSlot(
                                 : CompletableFuture.completedFuture(written))
                         .thenApply(written -> {
                             if (!written.changed()) {
-                                return Done.unchanged(
-                                        new Filled(false, written.before().value()));
+                                return OperationResult.unchanged(
+                                        new FillResult(false, written.before().value()));
                             }
                             wiring().writer().write(entries.stored(key), value);
                             wiring().statistics().puts(1, since);
-                            return new Done<>(new Filled(true, null), written.revision());
+                            return new OperationResult<>(new FillResult(true, null), written.revision());
                         }));
     }
 
@@ -158,7 +158,7 @@ record ResultSlot(
         }
     }
 
-    private static boolean isUndecodable(Written<?> written) {
+    private static boolean isUndecodable(WriteResult<?> written) {
         return !written.changed()
                 && written.before().revision() != 0
                 && !written.before().isPresent();

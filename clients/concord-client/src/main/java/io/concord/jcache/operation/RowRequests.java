@@ -62,7 +62,7 @@ public final class RowRequests {
 
     /** Reads an entry without counting or touching it. */
     public CompletionStage<EntryState<Object>> read(Key name) {
-        return access.look(name);
+        return access.read(name);
     }
 
     /** Replaces the entry that was read with a loaded value, unless the key was invalidated after the stamp. */
@@ -111,7 +111,7 @@ public final class RowRequests {
                 .thenApply(RowRequests::unstamped);
     }
 
-    private static DataOutcome.Stamped unstamped(Written<?> written) {
+    private static DataOutcome.Stamped unstamped(WriteResult<?> written) {
         return new DataOutcome.Stamped(written.revision(), written.changed(), 0, false);
     }
 

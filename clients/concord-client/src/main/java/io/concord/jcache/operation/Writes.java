@@ -18,16 +18,17 @@ public record Writes<K, V>(Call<K, V> call) {
 
     /** Creates or replaces an entry. The tags replace all its earlier ones. */
     public CompletionStage<Boolean> put(K key, V value, Tags tags) {
-        return put(encoded(key, value, tags), value).thenApply(Done::result);
+        return put(encoded(key, value, tags), value).thenApply(OperationResult::result);
     }
 
-    CompletionStage<Done<Boolean>> put(Encoded<K> entry, V value) {
+    CompletionStage<OperationResult<Boolean>> put(Encoded<K> entry, V value) {
         long since = System.nanoTime();
         var stored = call.inTurn(List.of(entry.name()), turn -> {
             call.wiring().writer().write(entry.key(), value);
             return new Writes<>(turn).stored(entry);
         });
-        return call.onceNotified(stored.thenApply(done -> new Done<>(counted(done, since), done.revision())));
+        return call.onceNotified(
+                stored.thenApply(done -> new OperationResult<>(counted(done, since), done.revision())));
     }
 
     /**
@@ -63,28 +64,28 @@ public record Writes<K, V>(Call<K, V> call) {
         return call.onceNotified(exchanged.thenApply(done -> {
             statistics.get(done.result().before().isPresent(), since);
             statistics.puts(done.result().stored() ? 1 : 0, since);
-            return new Done<>(done.result().before(), done.revision());
+            return new OperationResult<>(done.result().before(), done.revision());
         }));
     }
 
-    private CompletionStage<Done<Long>> storedAll(List<Encoded<K>> entries, long since) {
+    private CompletionStage<OperationResult<Long>> storedAll(List<Encoded<K>> entries, long since) {
         return Pipeline.each(entries, this::stored).thenApply(all -> {
-            var count = all.stream().filter(Done::result).count();
+            var count = all.stream().filter(OperationResult::result).count();
             call.wiring().statistics().puts(count, since);
             return Call.all(all, count);
         });
     }
 
     /** Completes with false if there was no entry and the new one would expire at once. */
-    CompletionStage<Done<Boolean>> stored(Encoded<K> entry) {
+    CompletionStage<OperationResult<Boolean>> stored(Encoded<K> entry) {
         if (call.wiring().expiry().isFixed()) {
-            return sent(entry).thenApply(written -> new Done<>(true, written.revision()));
+            return sent(entry).thenApply(written -> new OperationResult<>(true, written.revision()));
         }
         return call.update(entry.name(), state -> decided(entry, state))
-                .thenApply(done -> new Done<>(done.result().stored(), done.revision()));
+                .thenApply(done -> new OperationResult<>(done.result().stored(), done.revision()));
     }
 
-    private CompletionStage<Written<V>> sent(Encoded<K> entry) {
+    private CompletionStage<WriteResult<V>> sent(Encoded<K> entry) {
         return call.access()
                 .put(
                         entry.name(),
@@ -103,7 +104,7 @@ public record Writes<K, V>(Call<K, V> call) {
                 new Exchange<>(state, state.isPresent() || expiry.isPresent()));
     }
 
-    private Done<Boolean> counted(Done<Boolean> done, long since) {
+    private OperationResult<Boolean> counted(OperationResult<Boolean> done, long since) {
         call.wiring().statistics().puts(done.result() ? 1 : 0, since);
         return done;
     }

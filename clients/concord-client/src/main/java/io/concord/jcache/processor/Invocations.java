@@ -3,8 +3,8 @@ package io.concord.jcache.processor;
 import io.concord.core.model.Key;
 import io.concord.jcache.operation.Call;
 import io.concord.jcache.operation.Decision;
-import io.concord.jcache.operation.Done;
 import io.concord.jcache.operation.EntryState;
+import io.concord.jcache.operation.OperationResult;
 import io.concord.jcache.operation.Pipeline;
 import io.concord.jcache.operation.Step;
 import java.util.HashMap;
@@ -127,11 +127,11 @@ public record Invocations<K, V>(Call<K, V> call) {
         }
     }
 
-    private <T> Done<Returned<T>> counted(Done<Net<T>> done, long since) {
+    private <T> OperationResult<Returned<T>> counted(OperationResult<Net<T>> done, long since) {
         var statistics = call.wiring().statistics();
         statistics.get(done.result().hit(), since);
         statistics.puts(done.result().puts(), since);
         statistics.removals(done.result().removals(), since);
-        return new Done<>(done.result().returned(), done.revision());
+        return new OperationResult<>(done.result().returned(), done.revision());
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Records the changes of a {@link ChangeGroup}, and repeats them in {@link Rounds}. The changes themselves are the first round. */
+/** Records the changes of a {@link ChangeGroup}, and repeats them in {@link EvictionRounds}. The changes themselves are the first round. */
 public final class GroupedChanges implements ChangeGroup.Changes {
     private final Map<Target, Change> changes = new LinkedHashMap<>();
 
@@ -23,7 +23,7 @@ public final class GroupedChanges implements ChangeGroup.Changes {
     private final Map<Target, Put> covered = new LinkedHashMap<>();
 
     /** Completes when all changes have ended, with whether they have reached the cluster. */
-    private CompletableFuture<Boolean> arrived = Attempt.DONE;
+    private CompletableFuture<Boolean> arrived = Stages.DONE;
 
     /** The last change, if it began after all others had ended. */
     private @Nullable Change afterAll;
@@ -42,8 +42,8 @@ public final class GroupedChanges implements ChangeGroup.Changes {
         /** A change that was refused, for example for a missing permission, does not stop the others. */
         CompletionStage<?> repeat() {
             return repetition.get().handle((done, failure) -> {
-                if (failure != null && (Unsettled.mayPass(failure) || !stored.isCompletedExceptionally())) {
-                    throw new CompletionException(Attempt.cause(failure));
+                if (failure != null && (PendingWrites.isRetryable(failure) || !stored.isCompletedExceptionally())) {
+                    throw new CompletionException(Stages.cause(failure));
                 }
                 return true;
             });
@@ -104,13 +104,14 @@ public final class GroupedChanges implements ChangeGroup.Changes {
 
     private void await(CompletionStage<?> write) {
         arrived = arrived.thenCombine(
-                write.handle((done, failure) -> failure == null || !Unsettled.mayPass(failure)), Boolean::logicalAnd);
+                write.handle((done, failure) -> failure == null || !PendingWrites.isRetryable(failure)),
+                Boolean::logicalAnd);
     }
 
     @Override
     public synchronized CompletionStage<?> settle(ChangeGroup.Waiting waiting) {
         if (settled || changes.size() < 2) {
-            return Attempt.DONE;
+            return Stages.DONE;
         }
         settled = true;
         var all = List.copyOf(changes.values());
@@ -119,7 +120,7 @@ public final class GroupedChanges implements ChangeGroup.Changes {
         var begin = new CompletableFuture<Boolean>();
         var ended = begin.thenCompose(reached -> reached ? repeat(all, last, puts) : resendLater(all));
         var caches = caches(all);
-        var awaited = Attempt.all(caches, cache -> {
+        var awaited = Stages.all(caches, cache -> {
             var wait = waiting.of(cache.policy(), ended);
             if (wait.toCompletableFuture().isDone()) {
                 // The caller continues: its reads must wait instead, and a late put would undo its next change.
@@ -139,20 +140,21 @@ public final class GroupedChanges implements ChangeGroup.Changes {
     private static CompletionStage<Boolean> repeat(List<Change> all, @Nullable Change afterAll, List<Put> covered) {
         var due = all.stream().filter(Change::allowsLoads).toList();
         if (due.stream().allMatch(change -> change.equals(afterAll))) {
-            return Attempt.DONE;
+            return Stages.DONE;
         }
         // A stored put can only begin a chain, so all of them count as one link.
         int chain = Math.min(all.size(), due.size() + 1);
         var lost = covered.stream()
                 .filter(put -> !put.change().stored().isCompletedExceptionally())
                 .toList();
-        return Rounds.run(Rounds.neededFor(chain) - 1, due, Change::repeat)
+        return EvictionRounds.run(EvictionRounds.neededFor(chain) - 1, due, Change::repeat)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
                         resendLater(all);
                     }
                 })
-                .thenCompose(done -> Rounds.run(1, lost, put -> put.again().get()))
+                .thenCompose(
+                        done -> EvictionRounds.run(1, lost, put -> put.again().get()))
                 .thenApply(done -> true);
     }
 
@@ -160,10 +162,10 @@ public final class GroupedChanges implements ChangeGroup.Changes {
     private static CompletionStage<Boolean> resendLater(List<Change> all) {
         var caches = caches(all);
         all.stream().filter(Change::allowsLoads).map(Change::target).forEach(target -> {
-            var owing = target.cache() == null ? caches : List.of(target.cache());
-            owing.forEach(cache -> cache.evictLater(target.scope()));
+            var affected = target.cache() == null ? caches : List.of(target.cache());
+            affected.forEach(cache -> cache.evictLater(target.scope()));
         });
-        return Attempt.DONE;
+        return Stages.DONE;
     }
 
     private static List<ResultState> caches(List<Change> all) {
@@ -179,7 +181,7 @@ public final class GroupedChanges implements ChangeGroup.Changes {
                 .log(
                         System.Logger.Level.WARNING,
                         "The evictions of several tags were not repeated; an entry that is built from another may hold an old value",
-                        Attempt.cause(failure));
+                        Stages.cause(failure));
         return false;
     }
 }

@@ -8,10 +8,10 @@ import io.concord.jcache.result.GroupedChanges.Change;
 import io.concord.jcache.result.GroupedChanges.Put;
 import io.concord.jcache.result.GroupedChanges.Target;
 import io.concord.jcache.result.ResultStore.Confirmation;
-import io.concord.jcache.result.ResultStore.Filled;
-import io.concord.jcache.result.ResultStore.Look;
+import io.concord.jcache.result.ResultStore.FillResult;
+import io.concord.jcache.result.ResultStore.LoadOwner;
+import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
-import io.concord.jcache.result.ResultStore.Turn;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -36,22 +36,22 @@ public final class ResultState {
     private final ResultStore store;
     private final ResultPolicy policy;
     private final Set<Safeguard> safeguards;
-    private final Unsettled unsettled;
+    private final PendingWrites pendingWrites;
     private final SharedLoads loads;
     private final Semaphore detached = new Semaphore(DETACHED_MAX);
 
     private record Subject(ResultState cache, Scope scope, boolean changed) {}
 
-    /** @param resends shared by the caches of a manager */
-    public ResultState(ResultStore store, ResultPolicy policy, Resends resends) {
-        this(store, policy, resends, EnumSet.allOf(Safeguard.class));
+    /** @param evictionRetries shared by the caches of a manager */
+    public ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries) {
+        this(store, policy, evictionRetries, EnumSet.allOf(Safeguard.class));
     }
 
-    ResultState(ResultStore store, ResultPolicy policy, Resends resends, Set<Safeguard> safeguards) {
+    ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries, Set<Safeguard> safeguards) {
         this.store = store;
         this.policy = policy;
         this.safeguards = safeguards;
-        this.unsettled = new Unsettled(store, resends);
+        this.pendingWrites = new PendingWrites(store, evictionRetries);
         this.loads = new SharedLoads(store, this);
     }
 
@@ -60,7 +60,7 @@ public final class ResultState {
     }
 
     void delayReads(Scope scope, CompletionStage<?> until) {
-        unsettled.track(scope, until);
+        pendingWrites.track(scope, until);
     }
 
     boolean has(Safeguard safeguard) {
@@ -69,47 +69,48 @@ public final class ResultState {
 
     /** Returns whether the cluster has all of this instance's changes of the entry. */
     boolean isSettled(Slot slot) {
-        return unsettled.isSettled(slot.scope());
+        return pendingWrites.isSettled(slot.scope());
     }
 
     /** Returns whether the cluster has all of this instance's changes. */
     public boolean isSettled() {
-        return unsettled.isEmpty();
+        return pendingWrites.isEmpty();
     }
 
     /** Returns whether failed evictions wait to be resent, or a clear is under way. */
-    public boolean owesEvictions() {
-        return !unsettled.isSettled(Scope.ALL);
+    public boolean hasPendingEvictions() {
+        return !pendingWrites.isSettled(Scope.ALL);
     }
 
     /** Returns whether a copy of the entry in memory may be used. */
     public boolean isSettled(Key name) {
-        return unsettled.isEmpty() || unsettled.isSettled(new Scope.One(name));
+        return pendingWrites.isEmpty() || pendingWrites.isSettled(new Scope.One(name));
     }
 
-    public CompletionStage<Look> get(Slot slot) {
+    public CompletionStage<ReadResult> read(Slot slot) {
         long since = System.nanoTime();
-        return look(slot, slot::read)
-                .whenComplete((look, failure) -> store.count(failure == null && look.value() != null, since));
+        return readUncounted(slot, slot::read)
+                .whenComplete(
+                        (readResult, failure) -> store.count(failure == null && readResult.value() != null, since));
     }
 
-    public CompletionStage<Object> get(Slot slot, Supplier<CompletionStage<Object>> loader) {
-        return loads.get(slot, loader);
+    public CompletionStage<Object> readOrLoad(Slot slot, Supplier<CompletionStage<Object>> loader) {
+        return loads.readOrLoad(slot, loader);
     }
 
-    CompletionStage<Look> look(Slot slot, Supplier<CompletionStage<Look>> read) {
+    CompletionStage<ReadResult> readUncounted(Slot slot, Supplier<CompletionStage<ReadResult>> read) {
         if (policy.isOffline()) {
             return CompletableFuture.completedFuture(offline(slot));
         }
-        var look = isSettled(slot) || !has(Safeguard.EVICT_BEFORE_READ)
+        var readResult = isSettled(slot) || !has(Safeguard.EVICT_BEFORE_READ)
                 ? read.get()
-                : unsettled.beforeRead(slot.scope()).thenCompose(settled -> read.get());
-        return look.exceptionally(failure -> {
+                : pendingWrites.beforeRead(slot.scope()).thenCompose(settled -> read.get());
+        return readResult.exceptionally(failure -> {
             store.notRead(failure);
-            if (!policy.isMiss(Attempt.cause(failure))) {
-                throw new CompletionException(Attempt.cause(failure));
+            if (!policy.isMiss(Stages.cause(failure))) {
+                throw new CompletionException(Stages.cause(failure));
             }
-            return Attempt.isOutage(failure) ? offline(slot) : new Look(null, Turn.UNDECIDED);
+            return Stages.isOutage(failure) ? offline(slot) : new ReadResult(null, LoadOwner.UNDECIDED);
         });
     }
 
@@ -121,14 +122,14 @@ public final class ResultState {
         }
     }
 
-    private Look offline(Slot slot) {
-        return new Look(store.servesStale() ? slot.stale() : null, Turn.OFFLINE);
+    private ReadResult offline(Slot slot) {
+        return new ReadResult(store.servesStale() ? slot.stale() : null, LoadOwner.OFFLINE);
     }
 
     /** Completes when the caller may continue, which can be before the value is stored. */
-    public CompletionStage<Filled> fill(Slot slot, Object value, long stamp) {
+    public CompletionStage<FillResult> fill(Slot slot, Object value, long stamp) {
         var fill = awaitedFill(slot, value, stamp);
-        return detach(fill, stamp) ? CompletableFuture.completedFuture(Filled.NOTHING) : fill;
+        return detach(fill, stamp) ? CompletableFuture.completedFuture(FillResult.NOTHING) : fill;
     }
 
     /**
@@ -143,20 +144,20 @@ public final class ResultState {
         return true;
     }
 
-    CompletionStage<Filled> awaitedFill(Slot slot, Object value, long stamp) {
+    CompletionStage<FillResult> awaitedFill(Slot slot, Object value, long stamp) {
         if (policy.isOffline() && !store.servesStale()) {
-            return CompletableFuture.completedFuture(Filled.NOTHING);
+            return CompletableFuture.completedFuture(FillResult.NOTHING);
         }
         removeAtRollback(slot);
         long since = has(Safeguard.STAMP_BEFORE_LOAD) ? stamp : store.stamp();
-        return unsettled
-                .track(slot.scope(), Attempt.of(() -> slot.fill(value, policy.tags(slot.key(), value), since, false)))
+        return pendingWrites
+                .track(slot.scope(), Stages.of(() -> slot.fill(value, policy.tags(slot.key(), value), since, false)))
                 .whenComplete(
-                        (filled, failure) -> loads.filled(slot.scope(), failure != null && !Attempt.isOutage(failure)))
+                        (filled, failure) -> loads.filled(slot.scope(), failure != null && !Stages.isOutage(failure)))
                 .exceptionally(failure -> {
                     store.notStored(failure);
-                    policy.notStored(Attempt.cause(failure));
-                    return Filled.NOTHING;
+                    policy.notStored(Stages.cause(failure));
+                    return FillResult.NOTHING;
                 });
     }
 
@@ -186,7 +187,7 @@ public final class ResultState {
                 () -> change(scope, () -> slot.put(value, all)))));
         atEnd(scope, true, (due, outcome) -> {
             if (!has(outcome == Outcome.COMMITTED ? Safeguard.CONFIRM_AT_COMMIT : Safeguard.REMOVE_AT_ROLLBACK)) {
-                return Attempt.DONE;
+                return Stages.DONE;
             }
             return outcome == Outcome.COMMITTED && due.equals(scope) ? confirm(scope, put) : discard(due);
         });
@@ -204,16 +205,16 @@ public final class ResultState {
     }
 
     /** Runs a conditional write of the entry, once this instance's earlier changes are settled. */
-    public CompletionStage<Filled> create(Slot slot, Supplier<CompletionStage<Filled>> write) {
+    public CompletionStage<FillResult> create(Slot slot, Supplier<CompletionStage<FillResult>> write) {
         var scope = slot.scope();
-        var created = unsettled.track(scope, unsettled.beforeRead(scope).thenCompose(settled -> write.get()));
+        var created = pendingWrites.track(scope, pendingWrites.beforeRead(scope).thenCompose(settled -> write.get()));
         var untouched = created.handle((filled, failure) -> failure == null && !filled.stored());
         var transaction = policy.transaction();
         if (transaction != null) {
             transaction.atEnd(
                     created,
                     outcome -> outcome == Outcome.COMMITTED
-                            ? Attempt.DONE
+                            ? Stages.DONE
                             : policy.atTransactionEnd(grouped(
                                     scope,
                                     () -> untouched.thenCompose(kept -> discardUnless(kept, scope)),
@@ -242,23 +243,23 @@ public final class ResultState {
         if (store.stamp() == 0) {
             loads.overtake(Scope.ALL);
         }
-        return unsettled.writesEnded();
+        return pendingWrites.writesEnded();
     }
 
     public void evictLater(Scope scope) {
         store.forget(scope);
         if (has(Safeguard.REMEMBER_EVICTIONS)) {
-            unsettled.owe(scope);
+            pendingWrites.addFailedEviction(scope);
         }
     }
 
     public CompletionStage<?> flush() {
-        return unsettled.writesEnded().thenCompose(ended -> unsettled.paid());
+        return pendingWrites.writesEnded().thenCompose(ended -> pendingWrites.resendEvictions());
     }
 
     private void removeAtRollback(Slot slot) {
         if (has(Safeguard.REMOVE_AT_ROLLBACK)) {
-            atEnd(slot.scope(), false, (due, outcome) -> outcome == Outcome.COMMITTED ? Attempt.DONE : discard(due));
+            atEnd(slot.scope(), false, (due, outcome) -> outcome == Outcome.COMMITTED ? Stages.DONE : discard(due));
         }
     }
 
@@ -277,7 +278,7 @@ public final class ResultState {
 
     /** Completes with {@code keep}. */
     private CompletionStage<Boolean> discardUnless(boolean keep, Scope scope) {
-        return keep ? Attempt.DONE : store.discard(scope).thenApply(done -> false);
+        return keep ? Stages.DONE : store.discard(scope).thenApply(done -> false);
     }
 
     /** Starts a change as a part of this thread's group. {@code stored} tells from its result whether the entry has a value. */
@@ -299,20 +300,20 @@ public final class ResultState {
     public <T> CompletionStage<T> change(Scope scope, Supplier<CompletionStage<T>> write) {
         loads.overtake(scope);
         store.forget(scope);
-        return unsettled.track(
+        return pendingWrites.track(
                 scope,
-                Attempt.of(write)
+                Stages.of(write)
                         .exceptionallyCompose(failure -> removeAfter(failure, scope)
                                 .thenCompose(removed -> CompletableFuture.failedFuture(failure))));
     }
 
     /** Removes the old value after a failed change, now or later. Fails if the value is still there. */
     private CompletionStage<Boolean> removeAfter(Throwable failure, Scope scope) {
-        var removed = Attempt.isOutage(failure)
+        var removed = Stages.isOutage(failure)
                 ? CompletableFuture.<Boolean>failedFuture(failure)
-                : Attempt.of(() -> discardUnless(!has(Safeguard.REMOVE_IF_NOT_STORED), scope));
+                : Stages.of(() -> discardUnless(!has(Safeguard.REMOVE_IF_NOT_STORED), scope));
         return removed.whenComplete((done, again) -> {
-            if (again != null && Unsettled.mayPass(again)) {
+            if (again != null && PendingWrites.isRetryable(again)) {
                 evictLater(scope);
             }
         });

@@ -83,20 +83,20 @@ public interface ResultStore {
         /** Returns false once the caller was interrupted. */
         boolean isAwaited();
 
-        CompletionStage<Look> read();
+        CompletionStage<ReadResult> read();
 
         /** Reads the entry, and claims its load if it is missing. */
-        CompletionStage<Look> claim(long loader, int millis);
+        CompletionStage<ReadResult> claim(long loader, int millis);
 
         /** Like {@link #claim}, while another instance loads. The cluster has counted this call's miss already. */
-        default CompletionStage<Look> claimAgain(long loader, int millis) {
+        default CompletionStage<ReadResult> claimAgain(long loader, int millis) {
             return claim(loader, millis);
         }
 
         void release(long loader);
 
         /** Stores a loaded value. It replaces an existing one only with {@code replacing}. */
-        CompletionStage<Filled> fill(Object value, Set<String> tags, long stamp, boolean replacing);
+        CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing);
 
         CompletionStage<Confirmation> put(Object value, Set<String> tags);
 
@@ -104,22 +104,22 @@ public interface ResultStore {
     }
 
     /** Who may load a missing value. */
-    enum Turn {
-        MINE,
+    enum LoadOwner {
+        THIS_CALLER,
         /** Each instance loads for itself. */
-        MINE_HERE,
-        ANOTHERS,
+        EACH_INSTANCE,
+        OTHER_CALLER,
         UNDECIDED,
         /** The cluster did not answer. */
         OFFLINE
     }
 
     /** The result of a read. The value is null for a miss. */
-    record Look(@Nullable Object value, Turn turn) {}
+    record ReadResult(@Nullable Object value, LoadOwner loadOwner) {}
 
     /** The result of a fill, with the value that the cache has instead, if any */
-    record Filled(boolean stored, @Nullable Object existing) {
-        static final Filled NOTHING = new Filled(false, null);
+    record FillResult(boolean stored, @Nullable Object existing) {
+        static final FillResult NOTHING = new FillResult(false, null);
     }
 
     /** Repeats a put if its entry is unchanged, which invalidates the loads under way. */

@@ -1,8 +1,8 @@
 package io.concord.jcache.result;
 
 import io.concord.jcache.api.UnavailableException;
+import io.concord.jcache.result.ResultStore.LoadOwner;
 import io.concord.jcache.result.ResultStore.Slot;
-import io.concord.jcache.result.ResultStore.Turn;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +65,7 @@ final class SharedLoads {
         this.state = state;
     }
 
-    CompletionStage<Object> get(Slot slot, Supplier<CompletionStage<Object>> loader) {
+    CompletionStage<Object> readOrLoad(Slot slot, Supplier<CompletionStage<Object>> loader) {
         var call = new Call(slot, loader);
         return call.ask().whenComplete((value, failure) -> call.end(failure == null));
     }
@@ -102,27 +102,27 @@ final class SharedLoads {
 
         /** After a miss, the caller's own step completes the stage. A nested stage would leave that to the thread of the answer. */
         CompletionStage<Object> ask() {
-            var asked = state.look(
+            var asked = state.readUncounted(
                             slot,
                             () -> waitedNanos > 0 ? slot.claimAgain(id, CLAIM_MILLIS) : slot.claim(id, CLAIM_MILLIS))
                     .toCompletableFuture();
             Executor next = step -> {
-                var look = asked.join();
-                claimed = look.turn() == Turn.MINE;
-                if (look.value() != null) {
+                var readResult = asked.join();
+                claimed = readResult.loadOwner() == LoadOwner.THIS_CALLER;
+                if (readResult.value() != null) {
                     step.run();
                 } else {
                     slot.caller().execute(step);
                 }
             };
             return asked.thenComposeAsync(
-                    look -> look.value() != null
-                            ? CompletableFuture.completedFuture(look.value())
-                            : missed(look.turn()),
+                    readResult -> readResult.value() != null
+                            ? CompletableFuture.completedFuture(readResult.value())
+                            : missed(readResult.loadOwner()),
                     next);
         }
 
-        private CompletionStage<Object> missed(Turn turn) {
+        private CompletionStage<Object> missed(LoadOwner loadOwner) {
             if (!slot.isAwaited()) {
                 throw new UnavailableException("the calling thread was interrupted; nothing was loaded", null);
             }
@@ -132,38 +132,42 @@ final class SharedLoads {
                 loaded = true;
                 return loader.get();
             }
-            if (other != null && isWorthWaiting(other, turn)) {
-                return join(other, turn);
+            if (other != null && isWorthWaiting(other, loadOwner)) {
+                return join(other, loadOwner);
             }
-            if (turn == Turn.ANOTHERS && waitedNanos < REMOTE_WAIT_NANOS && !unstored.contains(slot.scope())) {
+            if (loadOwner == LoadOwner.OTHER_CALLER
+                    && waitedNanos < REMOTE_WAIT_NANOS
+                    && !unstored.contains(slot.scope())) {
                 long pause = Math.min(POLL_NANOS_MAX, POLL_NANOS_MIN + waitedNanos / 4);
                 waitedNanos += pause;
                 return endOf(new CompletableFuture<>(), pause).thenCompose(over -> ask());
             }
-            if ((turn == Turn.UNDECIDED || turn == Turn.ANOTHERS) && !askedAgain && clock.get() != beganAt) {
+            if ((loadOwner == LoadOwner.UNDECIDED || loadOwner == LoadOwner.OTHER_CALLER)
+                    && !askedAgain
+                    && clock.get() != beganAt) {
                 // A load of this instance may have ended since the read.
                 askedAgain = true;
                 return ask();
             }
             var mine = new Load();
             var first = other == null
-                    ? underWay.computeIfAbsent(slot.identity(), free -> isLoadedSince(turn) ? null : mine) == mine
+                    ? underWay.computeIfAbsent(slot.identity(), free -> isLoadedSince(loadOwner) ? null : mine) == mine
                     : underWay.replace(slot.identity(), other, mine);
             if (first) {
                 return run(mine);
             }
-            return isLoadedSince(turn) ? ask() : missed(turn);
+            return isLoadedSince(loadOwner) ? ask() : missed(loadOwner);
         }
 
-        private boolean isLoadedSince(Turn turn) {
-            return turn == Turn.MINE_HERE && slot.isInMemory();
+        private boolean isLoadedSince(LoadOwner loadOwner) {
+            return loadOwner == LoadOwner.EACH_INSTANCE && slot.isInMemory();
         }
 
         /** If the cluster gives away the claim of a young load, the key has changed, and that load's value is old. */
-        private boolean isWorthWaiting(Load load, Turn turn) {
-            var outdated = switch (turn) {
-                case MINE -> load.ageNanos() < CLAIM_NANOS && load.stamp < store.stamp();
-                case MINE_HERE -> slot.isInvalidatedSince(load.stamp) && state.has(Safeguard.SHARE_ONLY_CURRENT);
+        private boolean isWorthWaiting(Load load, LoadOwner loadOwner) {
+            var outdated = switch (loadOwner) {
+                case THIS_CALLER -> load.ageNanos() < CLAIM_NANOS && load.stamp < store.stamp();
+                case EACH_INSTANCE -> slot.isInvalidatedSince(load.stamp) && state.has(Safeguard.SHARE_ONLY_CURRENT);
                 case OFFLINE -> slot.loadsAtOnce() && !store.servesStale();
                 default -> false;
             };
@@ -171,15 +175,16 @@ final class SharedLoads {
         }
 
         /** A local cache can store a value before it learns of the invalidation, so storing proves nothing there. */
-        private CompletionStage<Object> join(Load load, Turn turn) {
-            var unchanged = store.stamp() == load.stamp && turn != Turn.OFFLINE;
-            var unproven = turn == Turn.OFFLINE || turn == Turn.MINE_HERE;
+        private CompletionStage<Object> join(Load load, LoadOwner loadOwner) {
+            var unchanged = store.stamp() == load.stamp && loadOwner != LoadOwner.OFFLINE;
+            var unproven = loadOwner == LoadOwner.OFFLINE || loadOwner == LoadOwner.EACH_INSTANCE;
             return endOf(load.result, LOCAL_WAIT_NANOS - load.ageNanos())
                     .thenCompose(ended -> !ended
                             ? ask()
                             : load.result.thenCompose(result -> unchanged
                                             // The key was valid when this call joined. Only the value tells its tags.
-                                            || (turn == Turn.MINE_HERE && !state.hasTags(slot, result.value()))
+                                            || (loadOwner == LoadOwner.EACH_INSTANCE
+                                                    && !state.hasTags(slot, result.value()))
                                             || beganAt < (unproven ? load.beganAt : result.currentAt())
                                             || !state.has(Safeguard.SHARE_ONLY_CURRENT)
                                     ? CompletableFuture.completedFuture(result.value())
@@ -189,7 +194,7 @@ final class SharedLoads {
         private CompletionStage<Object> run(Load load) {
             loaded = true;
             load.thread = Thread.currentThread();
-            var loading = Attempt.of(loader);
+            var loading = Stages.of(loader);
             load.thread = null;
             // Without the claim, another instance may store its value first, and the caller must get that one.
             var alone = claimed;

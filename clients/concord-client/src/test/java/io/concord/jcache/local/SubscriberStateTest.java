@@ -35,16 +35,16 @@ class SubscriberStateTest {
     }
 
     @Test
-    void a_client_rests_after_its_second_dismissal() {
+    void a_client_backs_off_after_its_second_dismissal() {
         join(prices, 0);
         renew(0, false);
-        assertThat(state.rests(0)).isFalse();
+        assertThat(state.isPaused(0)).isFalse();
 
         join(prices, 5);
         renew(5, false);
 
-        assertThat(state.rests(nanos(14))).isTrue();
-        assertThat(state.rests(nanos(15))).isFalse();
+        assertThat(state.isPaused(nanos(14))).isTrue();
+        assertThat(state.isPaused(nanos(15))).isFalse();
     }
 
     @Test

@@ -35,7 +35,7 @@ class BorrowerTest {
     }
 
     @Test
-    void a_paused_client_delays_one_write_and_then_rests_for_longer_each_time() {
+    void a_paused_client_delays_one_write_and_then_backs_off_for_longer_each_time() {
         pass(1_000);
         for (int restMillis : List.of(10_000, 20_000)) {
             client.pausedUntil = world.now + 3_000;

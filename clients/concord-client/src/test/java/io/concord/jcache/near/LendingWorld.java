@@ -198,7 +198,7 @@ final class LendingWorld {
         void get(EntryName at) {
             if (now >= pausedUntil) {
                 cache(at)
-                        .get(at.key())
+                        .read(at.key())
                         .thenRun(() -> cache(at).alias(at.key(), at.key().text()));
             }
         }

@@ -30,7 +30,7 @@ class NearCacheTest {
         var entry = store.put(ALICE, "1");
         fetch(cache);
 
-        var again = cache.get(ALICE);
+        var again = cache.read(ALICE);
 
         assertThat(store.requests.get(0).read)
                 .isInstanceOfSatisfying(
@@ -50,7 +50,7 @@ class NearCacheTest {
         assertThat(fetch(cache)).contains(entry);
         store.delete(ALICE);
         assertThat(fetch(cache)).isEmpty();
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
         assertThat(store.requests.get(0).read).isInstanceOf(BatchOperation.Get.class);
     }
 
@@ -61,7 +61,7 @@ class NearCacheTest {
         store.tellAll();
         fetch(cache);
 
-        assertThat(entryOf(cache.get(ALICE))).contains(entry);
+        assertThat(entryOf(cache.read(ALICE))).contains(entry);
     }
 
     @Test
@@ -69,7 +69,7 @@ class NearCacheTest {
         var cache = bounded();
         fetch(cache);
 
-        assertThat(entryOf(cache.get(ALICE))).isEmpty();
+        assertThat(entryOf(cache.read(ALICE))).isEmpty();
     }
 
     @Test
@@ -77,7 +77,7 @@ class NearCacheTest {
         var cache = NearCache.bounded(store, FakeStore.CACHE, LIMITS, BOUND, () -> nanos);
         fetch(cache);
 
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
@@ -88,7 +88,7 @@ class NearCacheTest {
 
         store.tellAll();
 
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
@@ -99,13 +99,13 @@ class NearCacheTest {
 
         cache.invalidate(ALICE);
 
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
     void a_read_is_not_kept_if_a_change_was_reported_before_its_answer() {
         var cache = bounded();
-        var read = cache.get(ALICE);
+        var read = cache.read(ALICE);
         var request = store.requests.get(0);
         request.carryOut();
         store.put(ALICE, "1");
@@ -114,14 +114,14 @@ class NearCacheTest {
         request.answer();
 
         assertThat(entryOf(read)).isEmpty();
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
     void an_older_answer_does_not_replace_a_newer_one() {
         var cache = bounded();
-        cache.get(ALICE);
-        cache.get(ALICE);
+        cache.read(ALICE);
+        cache.read(ALICE);
         var older = store.requests.get(0);
         older.carryOut();
         var entry = store.put(ALICE, "1");
@@ -131,7 +131,7 @@ class NearCacheTest {
 
         store.tellNext();
         assertThat(fetch(cache)).contains(entry);
-        assertThat(entryOf(cache.get(ALICE))).contains(entry);
+        assertThat(entryOf(cache.read(ALICE))).contains(entry);
     }
 
     @Test
@@ -141,7 +141,7 @@ class NearCacheTest {
 
         nanos += BOUND.toNanos() + 1;
 
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
@@ -155,7 +155,7 @@ class NearCacheTest {
             store.observer().progress(store.reported);
         }
 
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
@@ -163,12 +163,12 @@ class NearCacheTest {
         var cache = bounded();
         store.put(new Key("s:bob"), "1");
         fetch(cache);
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
         answer();
 
         store.tellAll();
 
-        assertThat(entryOf(cache.get(ALICE))).isEmpty();
+        assertThat(entryOf(cache.read(ALICE))).isEmpty();
     }
 
     @Test
@@ -177,13 +177,13 @@ class NearCacheTest {
         fetch(cache);
         nanos += BOUND.toNanos() * 6 / 10;
 
-        var renewing = cache.get(ALICE);
+        var renewing = cache.read(ALICE);
         assertThat(renewing).isNotCompleted();
-        assertThat(cache.get(ALICE)).isCompleted();
+        assertThat(cache.read(ALICE)).isCompleted();
 
         answer();
         nanos += BOUND.toNanos() * 5 / 10;
-        assertThat(cache.get(ALICE)).isCompleted();
+        assertThat(cache.read(ALICE)).isCompleted();
     }
 
     @Test
@@ -193,13 +193,13 @@ class NearCacheTest {
 
         store.loseUnreported();
 
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
     void a_read_sent_before_a_gap_is_not_kept() {
         var cache = bounded();
-        cache.get(ALICE);
+        cache.read(ALICE);
         var request = store.requests.get(0);
         request.carryOut();
         store.put(ALICE, "1");
@@ -207,7 +207,7 @@ class NearCacheTest {
 
         request.answer();
 
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
@@ -218,7 +218,7 @@ class NearCacheTest {
         store.observer().failed(refusal());
 
         assertThat(fetch(cache)).isEmpty();
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
@@ -226,19 +226,19 @@ class NearCacheTest {
         var cache = bounded();
         store.observer().failed(refusal());
         fetch(cache);
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
         answer();
 
         store.begin();
         fetch(cache);
-        assertThat(cache.get(ALICE)).isCompleted();
+        assertThat(cache.read(ALICE)).isCompleted();
     }
 
     @Test
     void a_failed_read_leaves_no_state_behind() {
         var entries = new NearEntries(LIMITS);
         var cache = new ValidatedNearCache(store, FakeStore.CACHE, entries);
-        var read = cache.get(ALICE);
+        var read = cache.read(ALICE);
 
         store.requests.get(0).fail(new UnavailableException("no endpoint", null));
 
@@ -257,7 +257,7 @@ class NearCacheTest {
         store.begin();
 
         assertThat(fetch(cache)).isEmpty();
-        assertThat(cache.get(ALICE)).isNotCompleted();
+        assertThat(cache.read(ALICE)).isNotCompleted();
     }
 
     @Test
@@ -342,7 +342,7 @@ class NearCacheTest {
     }
 
     private Optional<Entry> fetch(NearCache cache) {
-        var read = cache.get(ALICE);
+        var read = cache.read(ALICE);
         answer();
         return entryOf(read);
     }

@@ -48,14 +48,14 @@ class StalenessTest {
     }
 
     /** An earlier state of a key, and the time until which it was current. */
-    private record Past(Optional<Entry> entry, long untilNanos) {}
+    private record OldVersion(Optional<Entry> entry, long untilNanos) {}
 
     private static class World {
         final Random random;
         final FakeStore store = new FakeStore();
         final List<Key> keys = List.of(new Key("a"), new Key("b"), new Key("c"));
         final Map<Key, Optional<Entry>> now = new HashMap<>();
-        final Map<Key, List<Past>> past = new HashMap<>();
+        final Map<Key, List<OldVersion>> oldVersions = new HashMap<>();
         long nanos;
 
         World(long seed) {
@@ -68,7 +68,7 @@ class StalenessTest {
         }
 
         void write(Key key) {
-            past.computeIfAbsent(key, any -> new ArrayList<>()).add(new Past(present(key), nanos));
+            oldVersions.computeIfAbsent(key, any -> new ArrayList<>()).add(new OldVersion(present(key), nanos));
             if (random.nextInt(4) == 0) {
                 store.delete(key);
                 now.put(key, Optional.empty());
@@ -94,7 +94,7 @@ class StalenessTest {
 
         boolean wasTrueSince(Key key, Optional<Entry> entry, long sinceNanos) {
             return present(key).equals(entry)
-                    || past.getOrDefault(key, List.of()).stream()
+                    || oldVersions.getOrDefault(key, List.of()).stream()
                             .anyMatch(then -> then.entry().equals(entry) && then.untilNanos() >= sinceNanos);
         }
     }
@@ -144,7 +144,7 @@ class StalenessTest {
 
         private void read(Key key) {
             var before = store.requests.size();
-            var future = cache.get(key).toCompletableFuture();
+            var future = cache.read(key).toCompletableFuture();
             if (store.requests.size() == before) {
                 served++;
                 check(key, future);
@@ -209,7 +209,7 @@ class StalenessTest {
 
         private void read(Key key) {
             var calledNanos = nanos;
-            cache.get(key).thenAccept(found -> {
+            cache.read(key).thenAccept(found -> {
                 answered++;
                 if (!wasTrueSince(key, found.entry(), calledNanos)) {
                     wrong.add(found);

@@ -34,7 +34,7 @@ class ChangeGroupTest {
     void the_number_of_requests_is_bounded(int evictions, int requests) {
         var cluster = new SimulatedCluster(1);
         var link = cluster.new Link();
-        var cache = new ResultState(link, failure -> {}, new Resends());
+        var cache = new ResultState(link, failure -> {}, new EvictionRetries());
         var transaction = new CacheTransaction();
         IntStream.range(0, evictions).forEach(key -> transaction.atEnd(key, outcome -> cache.evict(link.slot(key))));
 
@@ -49,7 +49,7 @@ class ChangeGroupTest {
         private final SimulatedCluster cluster;
         private final SimulatedCluster.Link reading;
         private final ResultState reader;
-        private final Resends resends = new Resends();
+        private final EvictionRetries evictionRetries = new EvictionRetries();
         private final ChangeGroup group = new ChangeGroup();
         private final int length;
         private String row = "old";
@@ -57,12 +57,12 @@ class ChangeGroupTest {
         Chain(int seed, int length) {
             this.cluster = new SimulatedCluster(seed);
             this.reading = cluster.new Link();
-            this.reader = new ResultState(reading, failure -> {}, new Resends());
+            this.reader = new ResultState(reading, failure -> {}, new EvictionRetries());
             this.length = length;
         }
 
         private CompletionStage<Object> read(int key) {
-            return reader.get(
+            return reader.readOrLoad(
                     reading.slot(key), () -> key == 0 ? CompletableFuture.completedFuture(row) : read(key - 1));
         }
 
@@ -90,7 +90,7 @@ class ChangeGroupTest {
             if (outages && cluster.random.nextBoolean()) {
                 cluster.in(cluster.random.nextInt(100), () -> link.brokenUntilMillis = cluster.millis() + 150);
             }
-            var cache = new ResultState(link, failure -> {}, resends);
+            var cache = new ResultState(link, failure -> {}, evictionRetries);
             var slot = link.slot(key);
             group.collect(() -> cluster.random.nextInt(4) == 0 ? cache.put(slot, row, Set.of()) : cache.evict(slot));
         }

@@ -44,14 +44,14 @@ class ResultSimulationTest {
     @CsvSource({"true, 30000", "false, 10000"})
     void a_loader_that_hangs_delays_others_for_a_bounded_time(boolean sameInstance, long millis) {
         var link = cluster.new Link();
-        var hung = new ResultState(link, failure -> {}, new Resends());
-        var other = sameInstance ? hung : new ResultState(link, failure -> {}, new Resends());
+        var hung = new ResultState(link, failure -> {}, new EvictionRetries());
+        var other = sameInstance ? hung : new ResultState(link, failure -> {}, new EvictionRetries());
         var returnedAt = new AtomicLong();
 
-        hung.get(link.slot(1), CompletableFuture::new);
+        hung.readOrLoad(link.slot(1), CompletableFuture::new);
         cluster.in(
                 100,
-                () -> other.get(link.slot(1), () -> CompletableFuture.completedFuture("tea"))
+                () -> other.readOrLoad(link.slot(1), () -> CompletableFuture.completedFuture("tea"))
                         .thenRun(() -> returnedAt.set(cluster.millis())));
         cluster.run();
 
@@ -59,19 +59,19 @@ class ResultSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {Unsettled.OWED_MAX, Unsettled.OWED_MAX + 1})
+    @ValueSource(ints = {PendingWrites.FAILED_MAX, PendingWrites.FAILED_MAX + 1})
     void too_many_remembered_evictions_clear_the_cache(int evictions) {
         var link = cluster.new Link();
-        var state = new ResultState(link, failure -> {}, new Resends());
+        var state = new ResultState(link, failure -> {}, new EvictionRetries());
         state.fill(link.slot(0), "tea", link.stamp());
         cluster.run();
 
         link.brokenUntilMillis = 500;
         IntStream.rangeClosed(1, evictions).forEach(key -> state.evict(link.slot(key)));
         cluster.run();
-        var untouched = state.get(link.slot(0)).toCompletableFuture();
+        var untouched = state.read(link.slot(0)).toCompletableFuture();
         cluster.run();
 
-        assertThat(untouched.join().value()).isEqualTo(evictions > Unsettled.OWED_MAX ? null : "tea");
+        assertThat(untouched.join().value()).isEqualTo(evictions > PendingWrites.FAILED_MAX ? null : "tea");
     }
 }

@@ -94,7 +94,7 @@ final class SimulatedCluster {
             in(lastArrivalMillis - millis, () -> {
                 if (millis < brokenUntilMillis) {
                     if (random.nextInt(3) == 0) {
-                        Attempt.of(() -> CompletableFuture.completedFuture(operation.get()));
+                        Stages.of(() -> CompletableFuture.completedFuture(operation.get()));
                     }
                     in(
                             random.nextInt(30),
@@ -195,20 +195,20 @@ final class SimulatedCluster {
             }
 
             @Override
-            public CompletionStage<Look> read() {
-                return send(() -> new Look(value(), Turn.UNDECIDED));
+            public CompletionStage<ReadResult> read() {
+                return send(() -> new ReadResult(value(), LoadOwner.UNDECIDED));
             }
 
             @Override
-            public CompletionStage<Look> claim(long loader, int forMillis) {
+            public CompletionStage<ReadResult> claim(long loader, int forMillis) {
                 return send(() -> {
                     var claim = claims.get(scope());
                     if (value() != null
                             || (claim != null && claim.loader() != loader && claim.untilMillis() > millis)) {
-                        return new Look(value(), Turn.ANOTHERS);
+                        return new ReadResult(value(), LoadOwner.OTHER_CALLER);
                     }
                     claims.put(scope(), new Claim(loader, millis + forMillis));
-                    return new Look(null, Turn.MINE);
+                    return new ReadResult(null, LoadOwner.THIS_CALLER);
                 });
             }
 
@@ -218,15 +218,15 @@ final class SimulatedCluster {
             }
 
             @Override
-            public CompletionStage<Filled> fill(Object value, Set<String> tags, long since, boolean replacing) {
+            public CompletionStage<FillResult> fill(Object value, Set<String> tags, long since, boolean replacing) {
                 return send(() -> {
                     if ((!replacing && value() != null)
                             || scopes(scope(), tags).anyMatch(scope -> invalidated.getOrDefault(scope, 0L) > since)) {
-                        return new Filled(false, value());
+                        return new FillResult(false, value());
                     }
                     claims.remove(scope());
                     entries.put(scope(), new Stored(value, tags, numbers++));
-                    return new Filled(true, null);
+                    return new FillResult(true, null);
                 });
             }
 

@@ -78,7 +78,7 @@ final class SimulatedShop {
         private @Nullable CacheTransaction current;
 
         Instance(Set<Safeguard> safeguards) {
-            state = new ResultState(link, this, new Resends(), safeguards);
+            state = new ResultState(link, this, new EvictionRetries(), safeguards);
         }
 
         @Override
@@ -88,7 +88,7 @@ final class SimulatedShop {
 
         @Override
         public boolean isMiss(Throwable failure) {
-            return Attempt.isOutage(failure);
+            return Stages.isOutage(failure);
         }
 
         @Override
@@ -131,11 +131,11 @@ final class SimulatedShop {
             var slot = link.slot(row);
             Supplier<CompletionStage<Object>> body = () -> load(database.getAsInt(), transaction);
             var result = random.nextBoolean()
-                    ? state.get(slot, body)
-                    : state.get(slot).thenCompose(look -> {
+                    ? state.readOrLoad(slot, body)
+                    : state.read(slot).thenCompose(readResult -> {
                         long stamp = link.stamp();
-                        return look.value() != null
-                                ? CompletableFuture.completedFuture(look.value())
+                        return readResult.value() != null
+                                ? CompletableFuture.completedFuture(readResult.value())
                                 : body.get()
                                         .thenCompose(value ->
                                                 state.fill(slot, value, stamp).thenApply(filled -> value));
@@ -147,7 +147,7 @@ final class SimulatedShop {
                             .filter(change -> change.forbids(row, (int) value))
                             .forEach(change -> faults.add(
                                     "old value " + value + " at " + cluster.millis() + " ms after " + change));
-                } else if (!(Attempt.cause(failure) instanceof SQLException)) {
+                } else if (!(Stages.cause(failure) instanceof SQLException)) {
                     faults.add(failure.toString());
                 }
                 return returned++;
@@ -175,7 +175,7 @@ final class SimulatedShop {
             }
             within(transaction, () -> announce(change))
                     .handle((done, failure) -> true)
-                    .thenCompose(announced -> transaction == null ? Attempt.DONE : finish(change, transaction))
+                    .thenCompose(announced -> transaction == null ? Stages.DONE : finish(change, transaction))
                     .thenRun(() -> {
                         locked[row] = false;
                         promised.add(change);
@@ -206,7 +206,7 @@ final class SimulatedShop {
 
         /** Perhaps reads the uncommitted row through the cache, and ends the transaction. */
         private CompletionStage<Boolean> finish(Change change, CacheTransaction transaction) {
-            var read = random.nextBoolean() ? cacheable(change.row(), change::version, transaction) : Attempt.DONE;
+            var read = random.nextBoolean() ? cacheable(change.row(), change::version, transaction) : Stages.DONE;
             return read.thenCompose(done -> pause()).thenCompose(over -> {
                 if (change.committed()) {
                     rows[change.row()] = change.version();

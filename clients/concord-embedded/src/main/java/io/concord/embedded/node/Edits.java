@@ -111,14 +111,14 @@ final class Edits {
     /** Drops all earlier versions, and sets the policies of a state. Versions go when no policy keeps them. */
     private void clearHistory(KeyspaceView wanted) {
         var now = log.localView();
-        if (now.past().size() > 0 || !policies(now).equals(policies(wanted))) {
+        if (now.historyView().size() > 0 || !policies(now).equals(policies(wanted))) {
             policies(now).forEach(policy -> write(new Administration.DeleteHistoryPolicy(policy.scope())));
             policies(wanted).forEach(policy -> write(new Administration.PutHistoryPolicy(policy)));
         }
     }
 
     private static List<HistoryPolicy> policies(KeyspaceView view) {
-        return view.past().policies().stream().map(StoredPolicy::policy).toList();
+        return view.historyView().policies().stream().map(StoredPolicy::policy).toList();
     }
 
     private void deleteNewer(KeyspaceView mark, KeyspaceView now, Namespace namespace) {

@@ -9,8 +9,8 @@ import io.concord.core.history.Version;
 import io.concord.core.model.EntryName;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.core.state.HistoryView;
 import io.concord.core.state.KeyspaceView;
-import io.concord.core.state.Past;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
@@ -60,22 +60,23 @@ public class DiffResource extends StoreResource {
     }
 
     private Response answer(KeyspaceView view, Scope scope, Query query) {
-        var past = HistoryService.pastOf(view);
+        var historyView = HistoryService.historyOf(view);
         var to = Scopes.point(query, QueryParameters.TO).orElse(Point.NOW);
-        var from = Scopes.point(query, QueryParameters.FROM).or(() -> beforeChange(past, scope.name(), to));
+        var from = Scopes.point(query, QueryParameters.FROM).or(() -> beforeChange(historyView, scope.name(), to));
         Scopes.requireReached(view, to);
         if (from.isEmpty()) {
-            return EntryResponses.refused(view, past.notKept(scope.name()));
+            return EntryResponses.refused(view, historyView.notKept(scope.name()));
         }
         Scopes.requireReached(view, from.get());
         // All pages compare the same two states.
         long revision = Cursor.of(query).map(Cursor::revision).orElse(view.revision());
         var first = notAfter(from.get(), revision);
         var second = notAfter(to, revision);
-        return past.gap(scope, first)
-                .or(() -> past.gap(scope, second))
+        return historyView
+                .gap(scope, first)
+                .or(() -> historyView.gap(scope, second))
                 .map(gap -> EntryResponses.refused(view, gap))
-                .orElseGet(() -> page(past.between(scope, first, second), revision, query));
+                .orElseGet(() -> page(historyView.between(scope, first, second), revision, query));
     }
 
     private static Point notAfter(Point point, long revision) {
@@ -83,8 +84,8 @@ public class DiffResource extends StoreResource {
     }
 
     /** Returns the point before the last change of an entry up to a point. */
-    private static Optional<Point> beforeChange(Past past, EntryName name, Point to) {
-        return past.versions(name).stream()
+    private static Optional<Point> beforeChange(HistoryView historyView, EntryName name, Point to) {
+        return historyView.versions(name).stream()
                 .map(Version::point)
                 .filter(point -> point.isBy(to))
                 .findFirst()

@@ -11,8 +11,8 @@ import io.concord.core.history.Scope;
 import io.concord.core.history.Version;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
+import io.concord.core.state.HistoryView;
 import io.concord.core.state.KeyspaceView;
-import io.concord.core.state.Past;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
@@ -73,8 +73,8 @@ public class HistoryResource extends StoreResource {
         }
         var scope = Scopes.scope(query);
         return view(query, HistoryService.reading(scope)).thenApply(view -> {
-            var body = ofScope(HistoryService.pastOf(view), scope, query);
-            view.past().policyOf(scope).ifPresent(policy -> body.add("policy", HistoryJson.policy(policy)));
+            var body = ofScope(HistoryService.historyOf(view), scope, query);
+            view.historyView().policyOf(scope).ifPresent(policy -> body.add("policy", HistoryJson.policy(policy)));
             return answer(view, body);
         });
     }
@@ -98,7 +98,8 @@ public class HistoryResource extends StoreResource {
     }
 
     private CompletionStage<KeyspaceView> view(Query query, Permission permission) {
-        return requests.view(request, query, permission, view -> view.past().size() > 0);
+        return requests.view(
+                request, query, permission, view -> view.historyView().size() > 0);
     }
 
     private static Response answer(KeyspaceView view, JsonObjectBuilder body) {
@@ -107,21 +108,23 @@ public class HistoryResource extends StoreResource {
     }
 
     private JsonObjectBuilder ofCommit(Caller caller, KeyspaceView view, long revision, Query query) {
-        var past = HistoryService.pastOf(view);
+        var historyView = HistoryService.historyOf(view);
         HistoryService.requireReached(view, revision);
-        var changes = past.changesOf(revision).stream().filter(change -> history.mayRead(caller, view, change.name()));
-        return page(changes.map(past::version), query);
+        var changes =
+                historyView.changesOf(revision).stream().filter(change -> history.mayRead(caller, view, change.name()));
+        return page(changes.map(historyView::version), query);
     }
 
-    private JsonObjectBuilder ofScope(Past past, Scope scope, Query query) {
+    private JsonObjectBuilder ofScope(HistoryView historyView, Scope scope, Query query) {
         if (!scope.isPrefix()) {
-            return page(past.versions(scope.name()).stream(), query);
+            return page(historyView.versions(scope.name()).stream(), query);
         }
         long newest = Cursor.of(query).map(Cursor::revision).orElse(Long.MAX_VALUE);
         return page(
-                past.changesUpTo(newest)
+                historyView
+                        .changesUpTo(newest)
                         .filter(change -> scope.contains(change.name()))
-                        .map(past::version),
+                        .map(historyView::version),
                 query);
     }
 

@@ -42,15 +42,15 @@ public class PolicyResource extends StoreResource {
     @GET
     public CompletionStage<Response> listPolicies() {
         return administratorsView().thenApply(view -> {
-            var past = HistoryService.pastOf(view);
+            var historyView = HistoryService.historyOf(view);
             var policies = JSON.createArrayBuilder();
-            past.policies().forEach(stored -> policies.add(HistoryJson.policy(stored.policy())));
+            historyView.policies().forEach(stored -> policies.add(HistoryJson.policy(stored.policy())));
             var body = JSON.createObjectBuilder()
                     .add("revision", view.revision())
                     .add("policies", policies)
-                    .add("changes", past.size())
-                    .add("bytes", past.bytes())
-                    .add("bytesMax", past.bytesMax());
+                    .add("changes", historyView.size())
+                    .add("bytes", historyView.bytes())
+                    .add("bytesMax", historyView.bytesMax());
             return EntryResponses.json(body, view.revision()).build();
         });
     }

@@ -51,7 +51,7 @@ public class UndoResource extends EditResource {
                 .orElseGet(() -> new Edit.UndoNewest(scope.name(), unchangedSince));
         return store.read(caller(), List.of(HistoryService.reading(scope)), requests.deadline(query))
                 .thenCompose(view -> {
-                    HistoryService.pastOf(view);
+                    HistoryService.historyOf(view);
                     to.ifPresent(point -> Scopes.requireReached(view, point));
                     return editor.apply(undo);
                 });

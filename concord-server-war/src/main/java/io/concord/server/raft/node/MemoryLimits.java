@@ -38,13 +38,13 @@ record MemoryLimits(
      */
     OptionalLong newHistoryShare() {
         var view = keyspace.view();
-        long present = view.past().bytesMax();
+        long present = view.historyView().bytesMax();
         long wanted = others.freshReports()
                 .mapToLong(report -> report.memoryBytesMax() == Math.max(0, report.memoryBytes() - 1)
                         ? present
                         : MemoryShares.of(view, report.memoryBytesMax()).historyMax())
                 .reduce(MemoryShares.of(view, configuredMemoryBytesMax()).historyMax(), Math::min);
-        long share = Math.max(wanted, view.past().bytes() - HISTORY_STEP_BYTES);
+        long share = Math.max(wanted, view.historyView().bytes() - HISTORY_STEP_BYTES);
         return share == present ? OptionalLong.empty() : OptionalLong.of(share);
     }
 

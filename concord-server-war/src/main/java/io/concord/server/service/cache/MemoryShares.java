@@ -25,7 +25,10 @@ public record MemoryShares(long limit, long used, long caches, long history) {
 
     public static MemoryShares of(KeyspaceView view, long limit) {
         return new MemoryShares(
-                limit, view.memoryBytes(), view.evictableBytes(), view.past().bytes());
+                limit,
+                view.memoryBytes(),
+                view.evictableBytes(),
+                view.historyView().bytes());
     }
 
     /** Returns the memory of the data that never gives way. */

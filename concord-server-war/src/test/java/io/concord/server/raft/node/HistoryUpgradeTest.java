@@ -55,7 +55,7 @@ class HistoryUpgradeTest {
         put("1");
         put("2");
         assertThatThrownBy(this::undo).hasMessageContaining("needs format level 2, but the cluster is at level 1");
-        assertThat(ALL).noneMatch(id -> view(id).past().isKept());
+        assertThat(ALL).noneMatch(id -> view(id).historyView().isKept());
 
         finishUpgrade();
         long third = put("3");
@@ -104,7 +104,7 @@ class HistoryUpgradeTest {
     /** Checks that all members have exactly these changes, the newest first, and then that their digests are equal. */
     private void assertAllKeep(Long... revisions) {
         for (var id : ALL) {
-            assertThat(view(id).past().changesUpTo(Long.MAX_VALUE).map(KeptChange::revision))
+            assertThat(view(id).historyView().changesUpTo(Long.MAX_VALUE).map(KeptChange::revision))
                     .as("the history of %s", id)
                     .containsExactly(revisions);
         }

@@ -148,7 +148,7 @@ final class NodeProcess {
     }
 
     private static String changedKeys(KeyspaceView view) {
-        return view.past()
+        return view.historyView()
                 .changesUpTo(view.revision())
                 .map(change -> change.name().key().text())
                 .collect(Collectors.joining(" "));

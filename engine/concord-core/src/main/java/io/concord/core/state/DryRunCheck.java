@@ -51,7 +51,9 @@ final class DryRunCheck {
         }
         return scopes.stream()
                 .filter(scope -> !isRecent
-                        && view.past().gap(scope, Point.ofRevision(revision)).isPresent())
+                        && view.historyView()
+                                .gap(scope, Point.ofRevision(revision))
+                                .isPresent())
                 .findFirst()
                 .flatMap(scope -> refused(Refusal.Obstacle.UNVERIFIABLE, scope, point));
     }
@@ -136,6 +138,6 @@ final class DryRunCheck {
     }
 
     private Optional<Refusal> refused(Refusal.Obstacle obstacle, Scope scope, Point point) {
-        return Optional.of(view.past().refusal(obstacle, scope, point));
+        return Optional.of(view.historyView().refusal(obstacle, scope, point));
     }
 }

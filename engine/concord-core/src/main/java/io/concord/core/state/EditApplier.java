@@ -23,14 +23,14 @@ import java.util.OptionalLong;
 final class EditApplier implements Edit.Handler<Outcome> {
     private final Draft draft;
     private final KeyspaceView before;
-    private final Past past;
+    private final HistoryView historyView;
     private final Lifetimes lifetimes;
     private final EditPlan plan;
 
     EditApplier(Draft draft) {
         this.draft = draft;
         this.before = draft.before();
-        this.past = before.past();
+        this.historyView = before.historyView();
         this.lifetimes = new Lifetimes(draft);
         this.plan = new EditPlan(draft);
     }
@@ -49,7 +49,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
         return new Preview(
                 new Edited(before.revision(), done.created(), done.updated(), done.deleted(), done.unchanged()),
                 applier.plan.differences(),
-                after.past().withoutHistory(done.revision(), done.replaced()),
+                after.historyView().withoutHistory(done.revision(), done.replaced()),
                 tried instanceof Edit.Transfer transfer
                         ? OptionalLong.of(new DryRunCheck(before, transfer).checksum())
                         : OptionalLong.empty());
@@ -65,7 +65,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
 
     @Override
     public Outcome undoNewest(Edit.UndoNewest undo) {
-        var newest = past.newestChange(undo.at());
+        var newest = historyView.newestChange(undo.at());
         if (newest.isPresent() && newest.get().revision() > undo.unchangedSince()) {
             return changed(newest.get());
         }
@@ -78,7 +78,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
             return plan.tooMany();
         }
         for (var name : undo.names()) {
-            var refusal = takeBack(name, past.change(name, undo.revision()));
+            var refusal = takeBack(name, historyView.change(name, undo.revision()));
             if (refusal.isPresent()) {
                 return refusal.get();
             }
@@ -90,14 +90,14 @@ final class EditApplier implements Edit.Handler<Outcome> {
     private Optional<Refusal> takeBack(EntryName name, Optional<KeptChange> kept) {
         var change = kept.filter(KeptChange::knowsBefore).orElse(null);
         if (change == null) {
-            return Optional.of(past.notKept(name));
+            return Optional.of(historyView.notKept(name));
         }
-        if (new Difference(name, past.version(change).entry(), before.get(name)).changesContent()) {
-            return past.newestChange(name).map(this::changed);
+        if (new Difference(name, historyView.version(change).entry(), before.get(name)).changesContent()) {
+            return historyView.newestChange(name).map(this::changed);
         }
         var content = replacedBy(change);
         if (content.isEmpty() && change.before().isPresent()) {
-            return Optional.of(past.refusal(Refusal.Obstacle.ENDED, Scope.of(name), change.since()));
+            return Optional.of(historyView.refusal(Refusal.Obstacle.ENDED, Scope.of(name), change.since()));
         }
         plan.put(name, content);
         return Optional.empty();
@@ -105,7 +105,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
 
     @Override
     public Outcome undoTo(Edit.UndoTo undo) {
-        var gap = past.gapOfUndo(undo.scope(), undo.point());
+        var gap = historyView.gapOfUndo(undo.scope(), undo.point());
         if (gap.isPresent()) {
             return gap.get();
         }
@@ -113,7 +113,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
             if (ofKey.getValue().last().revision() > undo.unchangedSince()) {
                 return changed(ofKey.getValue().last());
             }
-            Past.firstAfter(ofKey.getValue(), undo.point())
+            HistoryView.firstAfter(ofKey.getValue(), undo.point())
                     .ifPresent(change -> plan.put(change.name(), replacedBy(change)));
         }
         return plan.write();
@@ -175,7 +175,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
                     + entry.key().text().substring(copy.from().text().length());
             if (key.isEmpty() || Utf8.lengthBytes(key) > Limits.KEY_BYTES_MAX) {
                 var original = new Scope(copy.from().namespace(), entry.key().text(), false);
-                return past.refusal(Refusal.Obstacle.INVALID_KEY, original, Point.of(entry));
+                return historyView.refusal(Refusal.Obstacle.INVALID_KEY, original, Point.of(entry));
             }
             var target = new Difference(
                     new EntryName(copy.to().namespace(), new Key(key)),
@@ -185,7 +185,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
                     && !plan.has(target.name())
                     && target.after().isPresent()
                     && target.changesContent()) {
-                return past.refusal(
+                return historyView.refusal(
                         Refusal.Obstacle.EXISTS,
                         Scope.of(target.name()),
                         Point.of(target.after().get()));
@@ -196,7 +196,7 @@ final class EditApplier implements Edit.Handler<Outcome> {
     }
 
     private Refusal changed(KeptChange change) {
-        return past.refusal(
+        return historyView.refusal(
                 Refusal.Obstacle.CHANGED,
                 Scope.of(change.name()),
                 change.stamp().point());

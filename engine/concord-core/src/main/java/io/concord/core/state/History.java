@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * The kept changes of all entries that have a policy. For each key, they are its newest changes without a gap. Immutable: {@link
- * Retention} changes the history, and {@link Past} answers questions about it.
+ * Retention} changes the history, and {@link HistoryView} answers questions about it.
  *
  * @param level the {@link FormatLevel} whose rules apply, so that an old log gives the state that it gave in its release
  * @param byName the changes of each key by their revisions; never an empty map

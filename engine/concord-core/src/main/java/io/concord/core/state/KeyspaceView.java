@@ -184,8 +184,8 @@ public final class KeyspaceView {
     }
 
     /** Returns the earlier states, as far as the history has them. */
-    public Past past() {
-        return new Past(this);
+    public HistoryView historyView() {
+        return new HistoryView(this);
     }
 
     /** Returns the outcome of a request; empty if the request is unknown or no longer remembered. */

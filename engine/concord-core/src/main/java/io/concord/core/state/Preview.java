@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  *
  * @param outcome its revision is that of the view
  * @param differences by ascending name; none after a refusal
- * @param withoutHistory see {@link Past#withoutHistory}
+ * @param withoutHistory see {@link HistoryView#withoutHistory}
  * @param checksum for {@link io.concord.core.command.Edit.Bound}; empty for an undo and after a refusal
  */
 public record Preview(Outcome outcome, List<Difference> differences, long withoutHistory, OptionalLong checksum) {}

@@ -152,7 +152,7 @@ final class Recording {
                 stamp,
                 exists ? write : removal,
                 one.before(),
-                Past.unchangedSince(before, name, one.before()).orElseThrow(),
+                HistoryView.unchangedSince(before, name, one.before()).orElseThrow(),
                 one.hasExpired() ? 0 : leftMillis);
     }
 }

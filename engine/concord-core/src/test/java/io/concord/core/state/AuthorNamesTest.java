@@ -42,7 +42,7 @@ class AuthorNamesTest {
     void a_retry_under_another_name_is_the_same_request() {
         put("r2", "Ann Doe");
 
-        assertThat(keyspace.view().past().versions(LIMIT))
+        assertThat(keyspace.view().historyView().versions(LIMIT))
                 .map(Version::authorName)
                 .containsExactly("Ann Ray", "Ann Lee");
     }
@@ -51,8 +51,9 @@ class AuthorNamesTest {
     void names_survive_snapshots_and_a_restore() throws IOException {
         var view = Restoring.fromBackup(Restoring.fromSnapshot(keyspace.view()).view(), 1);
 
-        assertThat(view.past().versions(LIMIT)).map(Version::authorName).containsExactly("Ann Ray", "Ann Lee");
-        assertThat(view.past().authorName(LIMIT, view.get(LIMIT).orElseThrow())).contains("Ann Ray");
+        assertThat(view.historyView().versions(LIMIT)).map(Version::authorName).containsExactly("Ann Ray", "Ann Lee");
+        assertThat(view.historyView().authorName(LIMIT, view.get(LIMIT).orElseThrow()))
+                .contains("Ann Ray");
     }
 
     @Test
@@ -77,7 +78,7 @@ class AuthorNamesTest {
         put("r3", AuthorName.of("\ud83d\ude00".repeat(5_000)));
         put("r4", AuthorName.of(" <b>Zo\u00eb\n\0\ud800\u202e "));
 
-        assertThat(keyspace.view().past().versions(LIMIT))
+        assertThat(keyspace.view().historyView().versions(LIMIT))
                 .map(Version::authorName)
                 .startsWith("<b>Zo\u00eb" + "\ufffd".repeat(4), "\ud83d\ude00".repeat(255) + "\u2026");
     }

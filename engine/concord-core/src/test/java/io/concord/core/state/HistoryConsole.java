@@ -79,7 +79,7 @@ record HistoryConsole(KeyspaceView view) {
     }
 
     String run(Arguments line) {
-        var past = view.past();
+        var past = view.historyView();
         return switch (line.verb()) {
             case "versions" -> lines(past.versions(line.at()).stream().map(HistoryConsole::shown));
             case "changes" ->
@@ -91,8 +91,13 @@ record HistoryConsole(KeyspaceView view) {
 
     private String answerAtPoint(Arguments line) {
         return line.verb().equals("diff")
-                ? lines(view.past().between(scope(line), point(line), Point.NOW).map(HistoryConsole::shown))
-                : view.past().entryAt(line.at(), point(line)).map(Shown::entry).orElse("absent");
+                ? lines(view.historyView()
+                        .between(scope(line), point(line), Point.NOW)
+                        .map(HistoryConsole::shown))
+                : view.historyView()
+                        .entryAt(line.at(), point(line))
+                        .map(Shown::entry)
+                        .orElse("absent");
     }
 
     /** Returns the outcome and the changes that an edit would have now. */

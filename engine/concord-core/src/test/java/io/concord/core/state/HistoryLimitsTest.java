@@ -44,7 +44,7 @@ class HistoryLimitsTest {
 
     @Test
     void one_more_policy_than_the_limit_is_refused_but_one_can_be_replaced() {
-        for (int i = store.past().policies().size(); i < Limits.HISTORY_POLICIES_MAX; i++) {
+        for (int i = store.historyView().policies().size(); i < Limits.HISTORY_POLICIES_MAX; i++) {
             store.policy("p" + i, 5, 0);
         }
 
@@ -84,7 +84,7 @@ class HistoryLimitsTest {
 
         store.put("config/a", "2");
 
-        assertThat(store.past().versions(Samples.at("config/a"))).hasSize(2);
+        assertThat(store.historyView().versions(Samples.at("config/a"))).hasSize(2);
     }
 
     @Test
@@ -98,14 +98,15 @@ class HistoryLimitsTest {
 
         store.apply(new DataOperation.DeleteRange(Namespace.DEFAULT, KeyRange.prefix("config/old/"), false));
 
-        assertThat(store.past().size()).isEqualTo(2);
-        assertThat(store.past().gap(Scope.of(Samples.at("config/url")), Point.ofRevision(1)))
+        assertThat(store.historyView().size()).isEqualTo(2);
+        assertThat(store.historyView().gap(Scope.of(Samples.at("config/url")), Point.ofRevision(1)))
                 .isEmpty();
-        assertThat(store.past().gap(Scope.of(Samples.at("config/old/0/0")), Point.ofRevision(before)))
+        assertThat(store.historyView().gap(Scope.of(Samples.at("config/old/0/0")), Point.ofRevision(before)))
                 .isPresent();
-        assertThat(store.past().gap(prefix("config/"), Point.ofRevision(before)))
+        assertThat(store.historyView().gap(prefix("config/"), Point.ofRevision(before)))
                 .isPresent();
-        assertThat(store.past().gap(prefix("flags/"), Point.ofRevision(before))).isEmpty();
+        assertThat(store.historyView().gap(prefix("flags/"), Point.ofRevision(before)))
+                .isEmpty();
         Restoring.fromSnapshot(store.view());
     }
 
@@ -118,7 +119,7 @@ class HistoryLimitsTest {
 
         store.apply(new DataOperation.DeleteRange(Namespace.DEFAULT, KeyRange.ALL, false));
 
-        assertThat(store.past().versions(Samples.at("config/url"))).hasSize(2);
+        assertThat(store.historyView().versions(Samples.at("config/url"))).hasSize(2);
     }
 
     @Test
@@ -128,9 +129,11 @@ class HistoryLimitsTest {
 
         fill("config/", Limits.HISTORY_CHANGES_MAX / Limits.EDIT_CHANGES_MAX + 1);
 
-        assertThat(store.past().size()).isEqualTo(Limits.HISTORY_CHANGES_MAX);
-        assertThat(store.past().gap(prefix("config/"), Point.ofRevision(0))).isPresent();
-        assertThat(store.past().gap(prefix("config/"), Point.ofRevision(1))).isEmpty();
+        assertThat(store.historyView().size()).isEqualTo(Limits.HISTORY_CHANGES_MAX);
+        assertThat(store.historyView().gap(prefix("config/"), Point.ofRevision(0)))
+                .isPresent();
+        assertThat(store.historyView().gap(prefix("config/"), Point.ofRevision(1)))
+                .isEmpty();
     }
 
     @Test
@@ -140,7 +143,7 @@ class HistoryLimitsTest {
             current.leaveGap("config/" + i + "/");
         }
 
-        var past = Restoring.fromBackup(current.view(), 10).past();
+        var past = Restoring.fromBackup(current.view(), 10).historyView();
 
         assertThat(past.gap(prefix("config/shop/"), Point.ofRevision(0))).isPresent();
         assertThat(past.gap(prefix("config/shop/"), Point.ofRevision(1))).isEmpty();

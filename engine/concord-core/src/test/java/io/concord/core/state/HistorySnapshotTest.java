@@ -57,7 +57,7 @@ class HistorySnapshotTest {
         assertThat(restored.view().digest()).isEqualTo(sample().view().digest());
         assertThat(restored.view().memoryBytes()).isEqualTo(sample().view().memoryBytes());
         assertThat(restored.view()
-                        .past()
+                        .historyView()
                         .changesUpTo(Long.MAX_VALUE)
                         .map(KeptChange::kind)
                         .distinct())
@@ -71,10 +71,10 @@ class HistorySnapshotTest {
         store.apply(new Administration.RestorePart(1, 1, RECORDS.subList(RECORDS_SENT, RECORDS.size())));
         store.apply(new Administration.FinishRestore(1, SampleBackup.totals()));
 
-        assertThat(store.past().versions(Samples.at("b")))
+        assertThat(store.historyView().versions(Samples.at("b")))
                 .extracting(version -> version.point().revision())
                 .containsExactly(6L, 5L, 4L, 3L, 2L);
-        assertThat(store.past().size()).isEqualTo(5);
+        assertThat(store.historyView().size()).isEqualTo(5);
     }
 
     @Test
@@ -111,7 +111,7 @@ class HistorySnapshotTest {
         store.apply(new Administration.PurgeHistory(Samples.at("config/password")));
         assertThat(snapshot(store.view())).matches(HistorySnapshotTest::hasSecret);
 
-        store.tick(RequestMemory.REMEMBER_MILLIS + 3, store.past().bytesMax());
+        store.tick(RequestMemory.REMEMBER_MILLIS + 3, store.historyView().bytesMax());
 
         assertThat(hasSecret(snapshot(store.view()))).isFalse();
     }

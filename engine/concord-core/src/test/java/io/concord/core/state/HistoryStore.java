@@ -48,8 +48,8 @@ final class HistoryStore {
         return keyspace.view();
     }
 
-    Past past() {
-        return view().past();
+    HistoryView historyView() {
+        return view().historyView();
     }
 
     Outcome apply(Operation operation) {

@@ -69,17 +69,17 @@ record Likeness(NaiveStore naive, KeyspaceView view) {
     }
 
     private void checkRecentCommits() {
-        var commits = new ArrayList<NaiveStore.Past>();
+        var commits = new ArrayList<NaiveStore.RecentCommit>();
         for (var commit : view.recentCommits().from(view.recentCommits().oldestRevision())) {
             var events = new ArrayList<ChangeEvent>();
             commit.forEach(events::add);
             assertThat(commit.size()).isEqualTo(events.size());
-            commits.add(
-                    new NaiveStore.Past(commit.revision(), commit.author(), commit.writtenMillis(), events, Map.of()));
+            commits.add(new NaiveStore.RecentCommit(
+                    commit.revision(), commit.author(), commit.writtenMillis(), events, Map.of()));
         }
         assertThat(commits)
                 .isEqualTo(naive.recentCommits().stream()
-                        .map(past -> new NaiveStore.Past(
+                        .map(past -> new NaiveStore.RecentCommit(
                                 past.revision(), past.author(), past.writtenMillis(), past.events(), Map.of()))
                         .toList());
         assertThat(view.recentCommits().bytes()).isEqualTo(naive.commitBytes());

@@ -100,7 +100,7 @@ final class NaiveHistory {
         restoredAt = state.revision;
     }
 
-    void record(NaiveStore.Past commit, long timeMillis, String reason, String authorName) {
+    void record(NaiveStore.RecentCommit commit, long timeMillis, String reason, String authorName) {
         var firstEvents = new TreeMap<EntryName, ChangeEvent>(Comparator.reverseOrder());
         commit.events().forEach(event -> firstEvents.putIfAbsent(new EntryName(event.namespace(), event.key()), event));
         var point = new Point(commit.revision(), commit.writtenMillis());

@@ -30,12 +30,12 @@ final class NaiveStore {
     record Known(Command.Write write, Outcome outcome, long decidedMillis) {}
 
     /** A commit, and the entries as they were after it. */
-    record Past(
+    record RecentCommit(
             long revision, Author author, long writtenMillis, List<ChangeEvent> events, Map<EntryName, Entry> after) {}
 
     private final Bounds bounds;
     private final Map<List<Object>, Known> requests = new LinkedHashMap<>();
-    private final Deque<Past> recentCommits = new ArrayDeque<>();
+    private final Deque<RecentCommit> recentCommits = new ArrayDeque<>();
     private NaiveState state = new NaiveState();
     private Map<EntryName, Entry> beforeCommits = new HashMap<>();
     private long clockMillis;
@@ -174,8 +174,8 @@ final class NaiveStore {
             return;
         }
         state.revision++;
-        recentCommits.add(
-                new Past(state.revision, author, writtenMillis, List.copyOf(state.events), Map.copyOf(state.entries)));
+        recentCommits.add(new RecentCommit(
+                state.revision, author, writtenMillis, List.copyOf(state.events), Map.copyOf(state.entries)));
         state.history.record(recentCommits.getLast(), now, reason, authorName);
         state.events.clear();
         while (recentCommits.size() > bounds.commitsMax() || commitBytes() > bounds.commitBytesMax()) {
@@ -262,7 +262,7 @@ final class NaiveStore {
         return state;
     }
 
-    List<Past> recentCommits() {
+    List<RecentCommit> recentCommits() {
         return new ArrayList<>(recentCommits);
     }
 
@@ -276,7 +276,7 @@ final class NaiveStore {
         }
         return recentCommits.stream()
                 .filter(past -> past.revision() == revision)
-                .map(Past::after)
+                .map(RecentCommit::after)
                 .findFirst();
     }
 

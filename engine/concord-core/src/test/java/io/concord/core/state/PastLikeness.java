@@ -23,7 +23,7 @@ record PastLikeness(NaiveHistory naive, KeyspaceView view) {
 
     /** Checks that the view keeps exactly the versions that its policies and its share of memory allow. */
     void check() {
-        var past = view.past();
+        var past = view.historyView();
         var expected = new ArrayList<>(naive.kept);
         Collections.reverse(expected);
         assertThat(past.changesUpTo(Long.MAX_VALUE)
@@ -44,7 +44,7 @@ record PastLikeness(NaiveHistory naive, KeyspaceView view) {
 
     /** Checks that the answer about a point is right, or refused for a good reason. Returns whether there is an answer. */
     boolean checkAt(Scope scope, Point point) {
-        var past = view.past();
+        var past = view.historyView();
         if (past.gap(scope, point).isPresent()) {
             assertThat(naive.owes(scope, point))
                     .as("%s at %s is within the history", scope, point)
@@ -69,14 +69,14 @@ record PastLikeness(NaiveHistory naive, KeyspaceView view) {
 
     /** Checks that a store with the restored backup of the view gives the same answer about a point before the backup. */
     void checkRestored(KeyspaceView restored, Scope scope, Point point) {
-        if (restored.past().gap(scope, point).isEmpty()) {
+        if (restored.historyView().gap(scope, point).isEmpty()) {
             for (var name : naive.namesIn(scope)) {
-                assertThat(NaiveEdits.same(restored.past().entryAt(name, point), naive.entryAt(name, point)))
+                assertThat(NaiveEdits.same(restored.historyView().entryAt(name, point), naive.entryAt(name, point)))
                         .as("%s at %s", name, point)
                         .isTrue();
             }
         } else if (naive.owes(scope, point)) {
-            assertThat(restored.past().gap(scope, point)).isEmpty();
+            assertThat(restored.historyView().gap(scope, point)).isEmpty();
         }
     }
 

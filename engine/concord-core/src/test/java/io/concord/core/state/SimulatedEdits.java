@@ -24,7 +24,7 @@ record SimulatedEdits(Random random, SimulatedOperations operations) {
     private static final int[] VERSIONS = {0, 1, 2, 3, 5, 100, HistoryPolicy.ALL_VERSIONS, HistoryPolicy.ALL_VERSIONS};
 
     Operation next(KeyspaceView view) {
-        if (view.past().size() == 0 && random.nextBoolean()) {
+        if (view.historyView().size() == 0 && random.nextBoolean()) {
             return policy(Scope.prefix(Namespace.DEFAULT, ""));
         }
         return switch (random.nextInt(23)) {
@@ -63,7 +63,7 @@ record SimulatedEdits(Random random, SimulatedOperations operations) {
     }
 
     private Scope policyPrefix(KeyspaceView view) {
-        var policies = view.past().policies();
+        var policies = view.historyView().policies();
         return policies.isEmpty() || random.nextInt(5) == 0
                 ? prefix()
                 : policies.get(random.nextInt(policies.size())).scope();
@@ -71,8 +71,9 @@ record SimulatedEdits(Random random, SimulatedOperations operations) {
 
     private Operation undoCommit(KeyspaceView view) {
         long revision = revision(view);
-        var names =
-                view.past().changesOf(revision).stream().map(KeptChange::name).toList();
+        var names = view.historyView().changesOf(revision).stream()
+                .map(KeptChange::name)
+                .toList();
         return new Edit.UndoCommit(revision, names.isEmpty() ? List.of(name(view)) : names);
     }
 
@@ -118,7 +119,7 @@ record SimulatedEdits(Random random, SimulatedOperations operations) {
     }
 
     private EntryName name(KeyspaceView view) {
-        return view.past()
+        return view.historyView()
                 .changesUpTo(view.revision())
                 .skip(random.nextInt(6))
                 .map(KeptChange::name)

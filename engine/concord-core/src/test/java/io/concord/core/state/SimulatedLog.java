@@ -109,7 +109,7 @@ final class SimulatedLog {
     }
 
     private boolean hasHistory() {
-        return guide.view().past().isKept();
+        return guide.view().historyView().isKept();
     }
 
     /** Returns another attempt, which is mostly authorised by the current access rules, as in the service. */

@@ -175,7 +175,7 @@ class SimulationTest {
                 digests.add(first.view().digest());
                 compare(naive, first.view(), edits);
             }
-            if (first.view().past().isKept()) {
+            if (first.view().historyView().isKept()) {
                 compareBackup(naive, first.view(), edits);
             }
             for (int i = 0; i < REPLICAS; i++) {
@@ -192,14 +192,15 @@ class SimulationTest {
                     view.revision() - random.nextInt(20) + 1);
             var past = new PastLikeness(naive.state().history, view);
             past.check();
-            for (int i = 0; i < 4 && view.past().isKept(); i++) {
+            for (int i = 0; i < 4 && view.historyView().isKept(); i++) {
                 seen.accept(past.checkAt(edits.scope(view), edits.point(view)) ? "answered" : "refused");
             }
         }
 
         private void compareBackup(NaiveStore naive, KeyspaceView view, SimulatedEdits edits) throws IOException {
             var restored = Restoring.fromBackup(view, 5 + random.nextInt(20));
-            assertThat(restored.past().policies()).isEqualTo(view.past().policies());
+            assertThat(restored.historyView().policies())
+                    .isEqualTo(view.historyView().policies());
             var past = new PastLikeness(naive.state().history, view);
             for (int i = 0; i < 20; i++) {
                 past.checkRestored(restored, edits.scope(view), edits.point(view));

@@ -1,5 +1,12 @@
 package io.concord.spring.boot;
 
+import io.concord.spring.boot.internal.config.ConfigBootstrap;
+import io.concord.spring.boot.internal.config.ImportedConfigs;
+import io.concord.spring.boot.internal.refresh.ConfigBeans;
+import io.concord.spring.boot.internal.refresh.ConfigRebinder;
+import io.concord.spring.boot.internal.refresh.ConfigRefresh;
+import io.concord.spring.boot.internal.refresh.ConfigScope;
+import io.concord.spring.boot.internal.refresh.ConfigUsers;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.info.InfoContributor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -30,7 +37,9 @@ public final class ConcordConfigAutoConfiguration {
     static class OfSpringCloud {
         @Bean
         static ConfigUsers concordConfigUsers(ImportedConfigs configs, ConfigurableApplicationContext context) {
-            var users = new ConfigUsers(context);
+            var users = new ConfigUsers(
+                    context,
+                    ConcordConfigProperties.of(context.getEnvironment()).lateReads());
             configs.observeReads(users::noteRead);
             ConfigScope.install(context.getBeanFactory());
             return users;
@@ -50,7 +59,9 @@ public final class ConcordConfigAutoConfiguration {
     static class OfRebinder {
         @Bean
         static ConfigBeans concordConfigBeans(ConfigurableApplicationContext context) {
-            return new ConfigBeans(context);
+            return new ConfigBeans(
+                    context,
+                    ConcordConfigProperties.of(context.getEnvironment()).proxyBeans());
         }
 
         @Bean

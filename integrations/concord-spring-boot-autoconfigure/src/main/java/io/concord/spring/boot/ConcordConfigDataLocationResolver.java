@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import io.concord.spring.boot.internal.config.ConfigImport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

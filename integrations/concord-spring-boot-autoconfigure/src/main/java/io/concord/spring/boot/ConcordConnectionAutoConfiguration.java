@@ -121,8 +121,8 @@ public final class ConcordConnectionAutoConfiguration {
         }
 
         @Bean
-        static CacheSettingsReach concordCacheSettingsReach(Environment environment, BeanFactory beans) {
-            return new CacheSettingsReach(environment, beans);
+        static JCacheSettings concordCacheSettingsReach(Environment environment, BeanFactory beans) {
+            return new JCacheSettings(environment, beans);
         }
 
         @Bean

@@ -1,6 +1,7 @@
 package io.concord.spring.boot;
 
 import io.concord.client.config.ConfigUnavailableException;
+import io.concord.spring.boot.internal.config.InvalidConfigException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;

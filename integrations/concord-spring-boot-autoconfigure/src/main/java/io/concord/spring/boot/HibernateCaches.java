@@ -65,7 +65,7 @@ record HibernateCaches(BeanFactory beans) {
         var own = new ConcordCachingProvider()
                 .getCacheManager(
                         null, null, beans.getBean(ClientConnection.class).ofCaches());
-        beans.getBean(CacheSettingsReach.class).configure(own.unwrap(ConcordCaches.class));
+        beans.getBean(JCacheSettings.class).configure(own.unwrap(ConcordCaches.class));
         return own;
     }
 }

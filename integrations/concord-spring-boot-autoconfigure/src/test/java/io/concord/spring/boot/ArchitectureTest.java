@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -21,7 +22,7 @@ class ArchitectureTest {
     void the_auto_configuration_depends_only_on_spring_the_adapter_and_the_clients_public_api() {
         classes()
                 .that()
-                .resideInAPackage("io.concord.spring.boot")
+                .resideInAPackage("io.concord.spring.boot..")
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(
                                 "java..",
@@ -36,10 +37,15 @@ class ArchitectureTest {
                                 "io.concord.jcache",
                                 "io.concord.jcache.api",
                                 "io.concord.spring",
-                                "io.concord.spring.boot")
+                                "io.concord.spring.boot..")
                         // Applications get this exception from Concord.connect().
                         .or(type(IllegalSettingsException.class)))
                 .check(AUTO_CONFIGURATION);
+    }
+
+    @Test
+    void packages_have_no_cycles() {
+        slices().matching("io.concord.spring.(**)").should().beFreeOfCycles().check(AUTO_CONFIGURATION);
     }
 
     @Test

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.concord.client.Codec;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
+import io.concord.spring.boot.internal.config.ImportedConfigs;
+import io.concord.spring.boot.internal.config.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

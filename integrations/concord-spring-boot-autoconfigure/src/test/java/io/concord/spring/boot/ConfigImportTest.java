@@ -9,6 +9,7 @@ import io.concord.client.config.ConfigUnavailableException;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.embedded.Fault;
+import io.concord.spring.boot.internal.config.ImportedConfigs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

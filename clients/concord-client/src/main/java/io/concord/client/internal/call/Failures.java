@@ -6,7 +6,7 @@ import io.concord.client.RefusedException;
 import io.concord.client.UnavailableException;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.UnknownRequest;
-import io.concord.transport.Failure;
+import io.concord.transport.runtime.Failure;
 
 /** Creates and recognizes the exceptions of the client. */
 public final class Failures {

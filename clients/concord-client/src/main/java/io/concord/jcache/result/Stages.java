@@ -1,0 +1,37 @@
+package io.concord.jcache.result;
+
+import io.concord.jcache.api.IndeterminateException;
+import io.concord.jcache.api.UnavailableException;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Helpers for operations that fail at once or later. */
+final class Stages {
+    static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
+
+    private Stages() {}
+
+    /** Starts an operation on this thread. If it throws, the stage fails. */
+    static <T> CompletableFuture<T> of(Supplier<? extends CompletionStage<T>> operation) {
+        return DONE.thenCompose(now -> operation.get());
+    }
+
+    /** Starts an operation for each element. Completes when all have ended, and fails if one has failed. */
+    static <T> CompletableFuture<?> all(Collection<T> elements, Function<T, CompletionStage<?>> operation) {
+        return CompletableFuture.allOf(elements.stream()
+                .map(element -> DONE.thenCompose(now -> operation.apply(element)))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    static boolean isOutage(Throwable failure) {
+        return cause(failure) instanceof UnavailableException || cause(failure) instanceof IndeterminateException;
+    }
+}

@@ -1,0 +1,74 @@
+package io.concord.transport;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A short wait for callers that were answered together. Most of them submit their next operation at once, and the wait lets these
+ * operations share a request. A thread is one caller, however many operations it submits, and a single caller is not waited for.
+ * If callers do not return, the wait takes place less and less often. Guarded by the lock of the {@link Dispatcher}.
+ */
+final class BatchLinger {
+    static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final int ANSWERS_PASSED_OVER_MAX = 64;
+
+    private long round;
+    private int awaited;
+    private int missing;
+    private int toPassOver;
+    private int passedOver;
+
+    /**
+     * Starts to wait for callers that were just answered. They join a wait that is in progress, so that small groups merge.
+     *
+     * @return whether the wait has started; it lasts until all have {@link #arrived}, or until {@link #timeIsOver}
+     */
+    boolean begin(int callers) {
+        if (isOpen()) {
+            awaited += callers;
+            missing += callers;
+            return false;
+        }
+        if (callers < 2) {
+            return false;
+        }
+        if (passedOver < toPassOver) {
+            passedOver++;
+            return false;
+        }
+        passedOver = 0;
+        round++;
+        awaited = callers;
+        missing = callers;
+        return true;
+    }
+
+    /** Returns whether a wait is in progress. */
+    boolean isOpen() {
+        return missing > 0;
+    }
+
+    /** Counts an operation that was submitted during the wait. Returns whether it was the last one expected. */
+    boolean arrived() {
+        missing--;
+        if (missing == 0) {
+            toPassOver = 0;
+        }
+        return missing == 0;
+    }
+
+    /** Returns the number of the last wait. */
+    long round() {
+        return round;
+    }
+
+    /** Ends the wait with this number. Returns false if it was over already. */
+    boolean timeIsOver(long ofRound) {
+        if (!isOpen() || ofRound != round) {
+            return false;
+        }
+        toPassOver = missing * 2 > awaited ? Math.min(ANSWERS_PASSED_OVER_MAX, 1 + 2 * toPassOver) : 0;
+        missing = 0;
+        return true;
+    }
+}

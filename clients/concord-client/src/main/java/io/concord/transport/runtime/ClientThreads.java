@@ -1,0 +1,144 @@
+package io.concord.transport.runtime;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * The daemon threads of one connection. Workers serve its queue and never block. Each subscription and each standing connection
+ * has a thread, and there is one timer. Callback threads complete stages and run the code that depends on them. They also send
+ * and receive, because the JDK's HTTP client waits for DNS.
+ */
+public final class ClientThreads implements AutoCloseable {
+    public static final String NAME_PREFIX = "concord-client-";
+
+    private static final int WORKERS = 2;
+    private static final int CALLBACKS_MAX = 256;
+    private static final long IDLE_SECONDS = 10;
+    private static final long EARLY_TASK_MILLIS = 200;
+    private static final AtomicInteger CONNECTIONS = new AtomicInteger();
+
+    private final int connection = CONNECTIONS.incrementAndGet();
+    private final ThreadFactory watchers = named("watch");
+    private final ThreadFactory readers = named("reader");
+    private final ThreadFactory listeners = named("listener");
+    private final ThreadPoolExecutor workers;
+    private final ThreadPoolExecutor callbacks;
+    private final ThreadPoolExecutor tokens =
+            new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("token"));
+    private final ScheduledThreadPoolExecutor timer;
+    private final AtomicBoolean hasEarlyTask = new AtomicBoolean();
+
+    public ClientThreads() {
+        // Justification of the three handlers: after close, a task runs on the thread that submits it, as do callbacks
+        // while all
+        // threads are busy; the timer drops its tasks.
+        workers = new ThreadPoolExecutor(
+                WORKERS,
+                WORKERS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                named("worker"),
+                (task, pool) -> task.run());
+        workers.allowCoreThreadTimeOut(true);
+        callbacks = new ThreadPoolExecutor(
+                0,
+                CALLBACKS_MAX,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                named("callback"),
+                (task, pool) -> task.run());
+        timer = new ScheduledThreadPoolExecutor(1, named("timer"), (task, pool) -> {});
+        timer.setRemoveOnCancelPolicy(true);
+        timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+    }
+
+    /** Returns these threads with the real clock and real random numbers. */
+    public TransportEnvironment environment(Function<Failure, ? extends RuntimeException> exceptions) {
+        return new TransportEnvironment(
+                System::nanoTime,
+                timer(),
+                () -> ThreadLocalRandom.current().nextDouble(),
+                workers,
+                callbacks,
+                exceptions);
+    }
+
+    public Executor workers() {
+        return workers;
+    }
+
+    public Executor callbacks() {
+        return callbacks;
+    }
+
+    /** Returns the thread that waits for the identity provider. */
+    public Executor tokens() {
+        return tokens;
+    }
+
+    public Timer timer() {
+        return (nanos, task) -> {
+            keepTimerAsleep();
+            var scheduled = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
+            return () -> scheduled.cancel(false);
+        };
+    }
+
+    /**
+     * Schedules an empty task that comes before the deadlines of requests. The timer's thread wakes whenever a new task is the
+     * earliest one, which would otherwise be each request of a single caller.
+     */
+    private void keepTimerAsleep() {
+        if (!hasEarlyTask.get() && hasEarlyTask.compareAndSet(false, true)) {
+            timer.schedule(() -> hasEarlyTask.set(false), EARLY_TASK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Returns a new thread for one subscription, which the caller starts. */
+    public Thread watcher(Runnable task) {
+        return watchers.newThread(task);
+    }
+
+    /** Returns the factory for the thread of a {@code StandingConnection}. */
+    public ThreadFactory readers() {
+        return readers;
+    }
+
+    /** Returns the factory for the thread of a {@code StateListener}. */
+    public ThreadFactory listeners() {
+        return listeners;
+    }
+
+    /** Ends the threads when they have no more work. Does not wait for them. */
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        tokens.shutdownNow();
+        workers.shutdown();
+        callbacks.shutdown();
+    }
+
+    private ThreadFactory named(String purpose) {
+        var number = new AtomicInteger();
+        return task -> {
+            var thread = new Thread(
+                    null, task, NAME_PREFIX + connection + "-" + purpose + "-" + number.incrementAndGet(), 0, false);
+            thread.setDaemon(true);
+            // Otherwise a thread would inherit the application's class loader and keep it from being garbage-collected.
+            thread.setContextClassLoader(ClientThreads.class.getClassLoader());
+            return thread;
+        };
+    }
+}

@@ -1,0 +1,19 @@
+package io.concord.jcache.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class PendingWritesTest {
+    @Test
+    void a_write_is_settled_before_its_caller_continues() {
+        var pendingWrites = new PendingWrites(new SimulatedCluster(1).new Link(), new EvictionRetries());
+        var write = new CompletableFuture<Boolean>();
+        var seen = pendingWrites.track(Scope.ALL, write).thenApply(done -> pendingWrites.isEmpty());
+
+        write.complete(true);
+
+        assertThat(seen).isCompletedWithValue(true);
+    }
+}

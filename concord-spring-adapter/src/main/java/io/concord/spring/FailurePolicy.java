@@ -1,0 +1,177 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.Outage;
+import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.UndecodableException;
+import io.concord.jcache.api.UnsupportedKeyException;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.cache.integration.CacheWriterException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.support.NullValue;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Applies the settings of one cache to its failures, and decides whether a caller waits for a write.
+ *
+ * <p>With {@link Fallback#MISS}, only the operations that are under way when an outage begins wait in vain. After that, reads
+ * find nothing immediately, and writes continue in the background.
+ */
+final class FailurePolicy implements ResultPolicy {
+    private static final System.Logger LOG = System.getLogger(FailurePolicy.class.getName());
+    static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
+            "org.springframework.transaction.support.TransactionSynchronization", FailurePolicy.class.getClassLoader());
+
+    final SkippedOperations unsupportedKeys;
+    final SkippedOperations unstoredResults;
+    final AtomicLong failuresAfterCommit = new AtomicLong();
+    private final String name;
+    private final CacheSettings settings;
+    private final ResultMode mode;
+    private final Outage outage;
+    private final TagResolver resolver;
+
+    FailurePolicy(ConcordCache<?, ?> cache, CacheSettings settings, Outage outage, TagResolver resolver) {
+        this.name = cache.getName();
+        this.mode = cache.resultMode(settings.values(), settings.outageChoice());
+        this.settings = settings;
+        this.outage = outage;
+        this.resolver = resolver;
+        this.unsupportedKeys = new SkippedOperations("cache '" + name + "': a call is not cached", System::nanoTime);
+        this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
+    }
+
+    static @Nullable CacheTransaction currentTransaction() {
+        return HAS_TRANSACTIONS ? Transactions.current() : null;
+    }
+
+    @Override
+    public Optional<ResultMode> mode() {
+        return Optional.of(mode);
+    }
+
+    @Override
+    public @Nullable CacheTransaction transaction() {
+        var ofThread = currentTransaction();
+        var call = MethodCall.current();
+        return ofThread == null && call != null && call.isAsynchronous() ? call.work() : ofThread;
+    }
+
+    @Override
+    public @Nullable Type resultType() {
+        var call = MethodCall.current();
+        return call == null ? null : call.resultType();
+    }
+
+    @Override
+    public boolean isLoading() {
+        return LoadingThreads.isActive();
+    }
+
+    @Override
+    public String keyPrefix() {
+        return settings.keyPrefix();
+    }
+
+    @Override
+    public Set<String> tags(Object key, Object value) {
+        var all = new LinkedHashSet<>(settings.tags());
+        all.addAll(resolver.tags(name, key, value instanceof NullValue ? null : value));
+        return all;
+    }
+
+    @Override
+    public boolean isOffline() {
+        return !mode.needsCluster() && outage.isPresent();
+    }
+
+    @Override
+    public boolean isMiss(Throwable failure) {
+        if (failure instanceof UnsupportedKeyException) {
+            unsupportedKeys.record(failure);
+            return true;
+        }
+        if (failure instanceof UndecodableException) {
+            return settings.onIncompatibleValue() == Fallback.MISS;
+        }
+        return !mode.needsCluster() && outage.explains(name, failure);
+    }
+
+    @Override
+    public void notStored(Throwable failure) {
+        if (!isMiss(failure)) {
+            unstoredResults.record(failure);
+        }
+    }
+
+    /** Returns a put that does not fail if the value could not be stored for such a cause, and the old value is gone. */
+    CompletionStage<?> tolerating(CompletionStage<?> put, Class<? extends Throwable> causes) {
+        return put.handle((done, failure) -> {
+            if (failure != null) {
+                var cause = Stages.cause(failure);
+                if (!causes.isInstance(cause) || concernsCaller(cause)) {
+                    throw Stages.unchecked(cause);
+                }
+                notStored(cause);
+            }
+            return true;
+        });
+    }
+
+    private static boolean concernsCaller(Throwable cause) {
+        return Outage.isUnavailable(cause)
+                || cause instanceof CacheWriterException
+                || (cause instanceof RefusedException refused
+                        && Set.of("forbidden", "unauthorized", "token-revoked").contains(refused.code()));
+    }
+
+    @Override
+    public CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
+        return awaited(write, false).exceptionally(failure -> {
+            failedAfterCommit("an eviction", failure);
+            return false;
+        });
+    }
+
+    void failedAfterCommit(String what, Throwable failure) {
+        failuresAfterCommit.incrementAndGet();
+        LOG.log(
+                Level.WARNING,
+                "cache '" + name + "': " + what
+                        + " failed after the transaction had ended; the cache may hold an old value",
+                Stages.cause(failure));
+    }
+
+    /**
+     * Returns the stage that the caller of a write waits for. It completes with whether the write is known to have returned true.
+     *
+     * @param always whether to ignore {@link CacheSettings#awaitWrites}
+     */
+    CompletionStage<Boolean> awaited(CompletionStage<?> write, boolean always) {
+        var waits = (always || settings.awaitWrites()) && !isOffline();
+        var ended = write.handle((result, failure) -> {
+            if (failure != null && !isMiss(Stages.cause(failure))) {
+                if (waits) {
+                    throw Stages.unchecked(Stages.cause(failure));
+                }
+                if (Outage.isUnavailable(failure)) {
+                    outage.began(name, failure);
+                } else {
+                    unstoredResults.record(Stages.cause(failure));
+                }
+            }
+            return result instanceof Boolean found && found;
+        });
+        return waits ? ended : CompletableFuture.completedFuture(false);
+    }
+}

@@ -1,0 +1,103 @@
+package io.concord.spring.boot;
+
+import io.concord.jcache.api.ConcordCaches;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.core.env.Environment;
+
+/** Applies {@code concord.cache} to JCache managers without Concord's Spring manager, and logs the settings that reach no cache. */
+final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
+    private static final System.Logger LOG = System.getLogger(JCacheSettings.class.getName());
+    private static final String BOOTS_MANAGER = "jCacheCacheManager";
+    private static final Pattern OF_JCACHE = Pattern.compile(
+            ".*(timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|(?<!allownull)values)");
+
+    private final Environment environment;
+    private final BeanFactory beans;
+    private volatile @Nullable ConcordCaches manager;
+
+    JCacheSettings(Environment environment, BeanFactory beans) {
+        this.environment = environment;
+        this.beans = beans;
+    }
+
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (name.equals(BOOTS_MANAGER) && bean instanceof ConcordCaches caches) {
+            configure(caches);
+        }
+        return bean;
+    }
+
+    void configure(ConcordCaches caches) {
+        ConcordCacheProperties.in(environment).configure(caches);
+        manager = caches;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        warn(
+                settings("spring.jpa.properties.concord"),
+                "Hibernate does not pass it to Concord; remove the prefix spring.jpa.properties");
+        if (beans.containsBean("concordCacheManagerBuilder")) {
+            warn(
+                    Stream.of("redis", "caffeine", "jcache.config").flatMap(other -> settings("spring.cache." + other)),
+                    "Concord is the cache manager; use concord.cache");
+        } else if (settings(ConcordCacheProperties.PREFIX).findAny().isPresent()) {
+            warnWithoutSpringManager();
+        }
+    }
+
+    private void warnWithoutSpringManager() {
+        if (beans.containsBean(BOOTS_MANAGER)) {
+            // The bean may be lazy.
+            beans.getBean(BOOTS_MANAGER);
+        }
+        var caches = manager;
+        var settings = settings(ConcordCacheProperties.PREFIX);
+        if (caches == null) {
+            warn(
+                    settings,
+                    "the application has no @EnableCaching, has its own cache manager, or sets spring.cache.type");
+            return;
+        }
+        warn(
+                settings.filter(
+                        name -> !OF_JCACHE.matcher(name.replaceAll("[.-]", "")).matches()),
+                "JCache takes only expiry, sizes, values, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");
+        warn(
+                ConcordCacheProperties.in(environment).caches().keySet().stream()
+                        .filter(name -> caches.getCache(name) == null)
+                        .map(name -> ConcordCacheProperties.PREFIX + ".caches." + name),
+                "there is no such cache yet; check the name, or add it to spring.cache.cache-names");
+    }
+
+    private Stream<String> settings(String prefix) {
+        var root = ConfigurationPropertyName.of(prefix);
+        return StreamSupport.stream(
+                        ConfigurationPropertySources.get(environment).spliterator(), false)
+                .flatMap(source ->
+                        source instanceof IterableConfigurationPropertySource names ? names.stream() : Stream.empty())
+                .filter(name -> root.equals(name) || root.isAncestorOf(name))
+                .map(Object::toString)
+                .distinct();
+    }
+
+    private static void warn(Stream<String> settings, String reason) {
+        settings.forEach(name -> LOG.log(System.Logger.Level.WARNING, name + " has no effect, because " + reason));
+    }
+}
