@@ -115,10 +115,10 @@ public enum ClientKey {
                     + "the default in Spring; `false` (default): its operations fail"),
     VALUES(
             "concord.client.values",
-            "where cached methods keep their results: in the cluster (`shared`, the default), or in each instance (`local`)"),
+            "where cached methods and Hibernate keep their results: in the cluster (`shared`, the default), or in each instance (`local`)"),
     ON_UNAVAILABLE(
             "concord.client.on-unavailable",
-            "what cached methods do in an outage: `fail` (default if shared), run the method (`miss`, default if local), or answer from memory (`stale`)"),
+            "what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), or answer from memory (`stale`)"),
     NEAR_CACHE(
             "concord.client.near-cache",
             "what `get` may read from the client's memory: nothing (`off`, the default), values that the "
