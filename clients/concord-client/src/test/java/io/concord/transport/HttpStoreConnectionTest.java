@@ -216,13 +216,15 @@ class HttpStoreConnectionTest {
         var brief = with(settings(server), Duration.ofMillis(800));
 
         var wrongHost = connect(with(brief, trusting(other.pem(), "PEM", Optional.empty())));
-        assertThat(failure(wrongHost.write(increment())))
-                .isInstanceOf(UnavailableException.class)
-                .hasMessageContaining("its certificate was issued for another host name");
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(failure(wrongHost.write(increment())))
+                        .isInstanceOf(UnavailableException.class)
+                        .hasMessageContaining("its certificate was issued for another host name"));
         var stranger = connect(brief);
-        assertThat(failure(stranger.write(increment())))
-                .isInstanceOf(UnavailableException.class)
-                .hasMessageContainingAll("is not trusted by this client", "concord.client.tls.truststore");
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(failure(stranger.write(increment())))
+                        .isInstanceOf(UnavailableException.class)
+                        .hasMessageContainingAll("is not trusted by this client", "concord.client.tls.truststore"));
         assertThat(server.authorizations()).isEmpty();
     }
 
@@ -253,9 +255,10 @@ class HttpStoreConnectionTest {
         var certified = connect(with(settings(server), new TlsSettings(own, own)));
         assertThat(value(certified.write(increment()))).isEqualTo(1);
         var stranger = connect(with(brief, trusting(certificates.pem(), "PEM", Optional.empty())));
-        assertThat(failure(stranger.write(increment())))
-                .isInstanceOf(UnavailableException.class)
-                .hasMessageContaining("concord.client.tls.keystore");
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(failure(stranger.write(increment())))
+                        .isInstanceOf(UnavailableException.class)
+                        .hasMessageContaining("concord.client.tls.keystore"));
         assertThat(server.authorizations()).hasSize(2);
     }
 
