@@ -223,7 +223,7 @@ public final class CacheReports {
                 || summary.eviction().maxAgeMillis() != 0
                 || summary.eviction().byApplication() != Evictable.UNSET
                 || trends.containsKey(summary.namespace())
-                || view.subscriptions().all().stream().anyMatch(subscriber -> subscriber.has(summary.namespace()));
+                || view.isOpenedAsCache(summary.namespace());
     }
 
     /** Returns the instances of a cache by name, also those that have ended in the last ten minutes. */

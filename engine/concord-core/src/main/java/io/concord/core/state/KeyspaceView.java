@@ -138,6 +138,11 @@ public final class KeyspaceView {
         return state.revocations().covers(author, token);
     }
 
+    /** Returns whether a client has opened or subscribed the namespace as a cache. */
+    public boolean isOpenedAsCache(Namespace namespace) {
+        return state.invalidations().covers(namespace);
+    }
+
     /**
      * Returns the tokens issued by Concord, including revoked ones, in ascending order of their ids. Expired tokens are removed
      * after about five minutes.
