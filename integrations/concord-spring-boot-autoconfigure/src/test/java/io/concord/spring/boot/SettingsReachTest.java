@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
@@ -41,12 +42,15 @@ class SettingsReachTest {
 
     @BeforeEach
     void listen() {
+        // An application of an earlier test may have raised the level of the root logger.
+        LOG.setLevel(Level.INFO);
         LOG.addHandler(handler);
     }
 
     @AfterEach
     void stop() {
         LOG.removeHandler(handler);
+        LOG.setLevel(null);
         store.close();
     }
 
