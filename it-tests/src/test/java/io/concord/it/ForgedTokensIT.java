@@ -279,8 +279,10 @@ class ForgedTokensIT {
                 state.append(Client.text(response)).append('\n');
             }
         }
-        // These requests themselves count as hits and misses.
-        return state.toString().replaceAll("\"(hits|misses)\":\\d+", "");
+        // These requests themselves count as hits and misses, and the list of caches has the present time.
+        return state.toString()
+                .replaceAll("\"(hits|misses)\":\\d+", "")
+                .replaceAll("\"time\":\"[^\"]+\",\"since\"", "");
     }
 
     /** Returns figures of the store. Every write changes at least the revision. */
