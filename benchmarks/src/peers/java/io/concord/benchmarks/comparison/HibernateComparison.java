@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 public final class HibernateComparison {
     private record Workload(String title, Consumer<Bookshop> call) {}
 
-    private static final int WARM_UP_CALLS = 20_000;
     private static final int COUNTED_UPDATES = 100;
     private static final List<Workload> WORKLOADS = List.of(
             new Workload("find, hit", Bookshop::findCached),
@@ -25,7 +24,7 @@ public final class HibernateComparison {
     public static void main(String[] arguments) {
         System.setProperty("org.jboss.logging.provider", "jdk");
         Logger.getLogger("").setLevel(Level.WARNING);
-        Machine.run(machine -> run(new Turns(14, 30, 100), new Servers(machine), new Postgres(machine)));
+        Machine.run(machine -> run(new Turns(14, 15, 100), new Servers(machine), new Postgres(machine)));
     }
 
     private static void run(Turns turns, Servers servers, Postgres database) throws Exception {
@@ -42,7 +41,6 @@ public final class HibernateComparison {
                 new Bookshop("Hazelcast, shared", database, regions -> SecondLevelCaches.hazelcast(hazelcast, false)));
         var all = Stream.concat(onConcord.stream(), others).toList();
         all.forEach(Bookshop::fill);
-        all.forEach(HibernateComparison::warmUp);
         var names = all.stream().map(Bookshop::name).toList();
         var rates = new Table("transactions a second", names);
         var costs = new Table("for each transaction", names);
@@ -57,16 +55,6 @@ public final class HibernateComparison {
             costs.put("find and update: commits of Concord", shop.name(), commitsPerUpdate(shop, concord));
         }
         costs.print();
-    }
-
-    /** Turns have equal lengths, so they send too few requests for the servers' compilers. */
-    private static void warmUp(Bookshop shop) {
-        for (int i = 0; i < WARM_UP_CALLS; i++) {
-            shop.findCached();
-            if (i % 20 == 0) {
-                shop.update();
-            }
-        }
     }
 
     private static String commitsPerUpdate(Bookshop shop, Servers.Secured concord) {
