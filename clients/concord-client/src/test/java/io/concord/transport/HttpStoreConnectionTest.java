@@ -107,8 +107,7 @@ class HttpStoreConnectionTest {
         var other = server();
         silent.plan(FakeServer.STALL, FakeServer.STALL, FakeServer.STALL);
         other.plan(FakeServer.problem(503, "cluster-not-ready"));
-        // The stalls can take four fifths of the timeout. The rest must suffice on a busy machine.
-        var connection = connect(with(settings(silent, other), Duration.ofSeconds(15)));
+        var connection = connect(settings(silent, other));
 
         assertThat(value(connection.write(increment()))).isEqualTo(1);
         assertThat(value(connection.write(increment()))).isEqualTo(2);
