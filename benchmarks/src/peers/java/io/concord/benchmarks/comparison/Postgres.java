@@ -33,7 +33,7 @@ final class Postgres {
         server.await(() -> server.output().contains("ready to accept connections"));
     }
 
-    /** That user cannot enter the directory of the run. */
+    /** The user {@code nobody} cannot enter the directory of the run. */
     private static Path directoryOfNobody(Machine machine) throws IOException {
         var directory = Files.createTempDirectory("compare-postgres-");
         machine.atEnd(() -> FileSystemUtils.deleteRecursively(directory));

@@ -23,7 +23,7 @@ final class IdSpelling {
     private static final int NUMBERS = 1;
     private static final int DATES = 2;
 
-    /** That of Hibernate's schemas. */
+    /** The default in Hibernate's schemas. */
     private static final int DEFAULT_SCALE = 2;
 
     private final ModelPart columns;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.hibernate.cache.spi.support.SimpleTimestamper;
 import org.jspecify.annotations.Nullable;
 
-/** What one transaction has changed in one region, and the requests before and after its commit. Guarded by its {@link TransactionContext}. */
+/** The changes of one transaction in one region, and the requests before and after its commit. Guarded by its {@link TransactionContext}. */
 final class RegionChanges {
     static final String NOT_EVICTED = "could not evict an entry";
 

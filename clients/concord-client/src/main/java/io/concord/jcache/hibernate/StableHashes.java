@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class StableHashes {
     private static final int DEPTH_MAX = 4;
 
-    /** Those of records, {@code Objects.hash}, Kotlin, Lombok, Commons Lang and IDEs. */
+    /** The hash formulas of records, {@code Objects.hash}, Kotlin, Lombok, Commons Lang and IDEs. */
     private static final int[] FACTORS = {31, 37, 59};
 
     private static final int[] SEEDS = {0, 1, 7, 17};
