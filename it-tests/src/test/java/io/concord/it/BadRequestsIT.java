@@ -6,6 +6,7 @@ import io.concord.cli.dev.keys.SigningKey;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.keys.TokenMinter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -25,6 +26,7 @@ class BadRequestsIT {
     private static final int FIRST = Integer.getInteger("fuzz.first", 0);
     private static final int REQUESTS = Integer.getInteger("fuzz.requests", 5_000);
     private static final int FAILURES_SHOWN = 5;
+    private static final long TIMER_BYTES_MAX = 16 << 20;
 
     /** Matches a log line with an error or a stack trace, in any of the container's formats. */
     static final Pattern ALARM = Pattern.compile(
@@ -42,6 +44,10 @@ class BadRequestsIT {
 
             assertThat(client.send("GET", "/health/ready", null).statusCode()).isEqualTo(200);
             checkLogs(logs);
+            // Each pair of operation and result gets a timer, which counts in arrays of longs.
+            assertThat(liveBytes(cluster.pid("n1"), long[].class))
+                    .as("heap of the timers")
+                    .isLessThan(TIMER_BYTES_MAX);
         }
     }
 
@@ -71,6 +77,17 @@ class BadRequestsIT {
         // Earlier entries may be gone: some of the requests are valid, and one of those clears the store.
         assertThat(client.put("after", "value").statusCode()).isEqualTo(201);
         assertThat(Client.text(client.get("after"))).isEqualTo("value");
+    }
+
+    /** Returns the bytes that the instances of a class take in a JVM after a full garbage collection. */
+    private static long liveBytes(long pid, Class<?> type) throws IOException {
+        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        var process = new ProcessBuilder(jcmd, Long.toString(pid), "GC.class_histogram").start();
+        var histogram = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var row = Pattern.compile("(\\d+) +" + Pattern.quote(type.getName()) + "\\s")
+                .matcher(histogram);
+        assertThat(row.find()).as(histogram).isTrue();
+        return Long.parseLong(row.group(1));
     }
 
     private static void checkLogs(LogFiles logs) throws IOException {
