@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -89,15 +88,14 @@ public final class BatchService {
         var submission = new Submission(store, log, caller, deadline, fence);
         var returned = new AnswerBudget(Limits.ANSWER_BYTES_MAX);
         var writes = new ArrayList<Supplier<Reply>>();
-        var before = log.localView();
         for (var operation : operations) {
             if (operation instanceof BatchOperation.Write write) {
                 var added = submission.add(write.requestId(), write.change().inLog(), () -> admit(write, returned));
-                writes.add(() -> confirmed(
-                        added.reply(),
-                        () -> request.wantsStamp()
-                                && before.outcomeOf(caller.author(), write.requestId())
-                                        .isPresent()));
+                boolean isResend = request.wantsStamp()
+                        && log.localView()
+                                .outcomeOf(caller.author(), write.requestId())
+                                .isPresent();
+                writes.add(() -> confirmed(added.reply(), isResend));
             }
         }
         // An empty batch is submitted, too: clients send it to learn the cluster's time.
@@ -121,11 +119,11 @@ public final class BatchService {
      * Returns the reply unless a subscriber has yet to confirm it. The write has happened, so its first answer is indeterminate.
      * Resends wait like a recall, because released clients pause an endpoint after each indeterminate answer.
      */
-    private Reply confirmed(Reply reply, BooleanSupplier isResend) {
+    private Reply confirmed(Reply reply, boolean isResend) {
         if (store.confirmations().mayAnswer(reply)) {
             return reply;
         }
-        if (isResend.getAsBoolean()) {
+        if (isResend) {
             return Reply.first(new Refusal.Recalling(0));
         }
         throw Confirmations.unconfirmed();
