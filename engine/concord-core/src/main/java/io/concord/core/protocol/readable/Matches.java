@@ -12,6 +12,7 @@ public final class Matches<T> {
     private final int limit;
     private final @Nullable TextMatcher text;
     private final Pattern word;
+    private final @Nullable String composedKey;
     private final List<T> whole = new ArrayList<>();
     private final List<T> partial = new ArrayList<>();
 
@@ -19,11 +20,13 @@ public final class Matches<T> {
         this.limit = query.limit();
         this.text = query.search().isEmpty() ? null : new TextMatcher(query.search());
         this.word = Pattern.compile("(?iu)(?<![\\p{L}\\d])" + Pattern.quote(query.search()) + "(?![\\p{L}\\d])");
+        this.composedKey = query.search().contains(",") ? query.search() : null;
     }
 
     public void offer(T entry, ReadableKey key, List<String> tags) {
-        if (text == null || key.contains(text) || tags.stream().anyMatch(text::isIn)) {
-            var found = isWhole(key.text()) || tags.stream().anyMatch(this::isWhole) ? whole : partial;
+        boolean isTyped = composedKey != null && key.isTypedAs(composedKey);
+        if (isTyped || text == null || key.contains(text) || tags.stream().anyMatch(text::isIn)) {
+            var found = isTyped || isWhole(key.text()) || tags.stream().anyMatch(this::isWhole) ? whole : partial;
             if (found.size() <= limit) {
                 found.add(entry);
             }

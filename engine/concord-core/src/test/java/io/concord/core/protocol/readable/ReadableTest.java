@@ -212,6 +212,16 @@ class ReadableTest {
     }
 
     @Test
+    void a_search_finds_a_composed_key_as_an_eviction_accepts_it() {
+        var matches = new Matches<String>(new EntryQuery("4711,EUR", "", "", 10));
+
+        Stream.of("q:(l:4711,s:USD)", "q:(l:4711,s:EUR)", "l:4711")
+                .forEach(key -> matches.offer(key, ReadableKey.of(key), List.of()));
+
+        assertThat(matches.best()).containsExactly("q:(l:4711,s:EUR)");
+    }
+
+    @Test
     @Tag("random")
     void damaged_bytes_give_bounded_text() throws IOException {
         var samples = new ArrayList<byte[]>();
