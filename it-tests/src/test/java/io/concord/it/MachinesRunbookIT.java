@@ -118,7 +118,7 @@ class MachinesRunbookIT {
 
         createAgain(shell);
         assertThat(shell.tryOut("bin/concord get greeting").exitCode()).isEqualTo(7);
-        shell.run("bin/concord backup restore " + backup);
+        shell.replace(" FILE", " " + backup).run("bin/concord backup restore FILE");
         assertThat(shell.run("bin/concord get greeting")).isEqualTo("hello");
     }
 
