@@ -2,6 +2,7 @@ package io.concord.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.client.Concord;
 import io.concord.embedded.ConcordTest;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.spring.ConcordCacheManager;
@@ -66,6 +67,19 @@ class ActuatorTest {
         assertThat(endpoint.clearCache(BOOKS, null)).isTrue();
 
         assertThat(books(manager).get("alice")).isNull();
+    }
+
+    @ParameterizedTest
+    @MethodSource("ways")
+    void clearing_all_caches_spares_the_other_entries_of_their_namespaces(Way way, Concord concord) {
+        var manager = way.manager(provider);
+        books(manager).put("alice", "wonderland");
+        concord.namespace(BOOKS).put("config/shop/currency", "EUR");
+
+        new CachesEndpoint(Map.of("cacheManager", manager)).clearCaches();
+
+        assertThat(books(manager).get("alice")).isNull();
+        assertThat(concord.namespace(BOOKS).get("config/shop/currency")).isPresent();
     }
 
     @Test
