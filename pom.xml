@@ -149,7 +149,7 @@
     <felix-framework.version>7.0.5</felix-framework.version>
     <spifly.version>1.3.7</spifly.version>
 
-    <!-- Which part of the tests runs, by tags. CONTRIBUTING.md explains the parts. -->
+    <!-- Which part of the tests runs, by tags. it-tests/README.md explains the parts. -->
     <tests.included/>
     <tests.excluded>long | wide</tests.excluded>
     <tests.included.boot-3>${tests.included}</tests.included.boot-3>

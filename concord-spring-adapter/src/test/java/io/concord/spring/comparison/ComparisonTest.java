@@ -25,7 +25,7 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 
 /**
  * Compares Concord with no cache and with Caffeine. Each difference that this class accepts is a row of "Differences from Caffeine" in
- * {@code docs/caches/move-caches.md}.
+ * {@code docs/reference/other-caches.md}.
  */
 @ConcordTest
 @Tag("random")
