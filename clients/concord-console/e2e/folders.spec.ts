@@ -156,6 +156,8 @@ test("the keyboard alone edits an entry", async ({ page, store, logIn }) => {
             await page.keyboard.press("Tab");
             await expect(page.locator(":focus").last()).toHaveAccessibleName(name, { timeout: 1 });
         }).toPass({ intervals: [0] });
+    // Without the tree, Tab could pass its place and reach the table's link of the same name.
+    await expect(page.locator("[data-opens-editor]")).toBeVisible();
 
     await tabTo("motd");
     await page.keyboard.press("Enter");

@@ -17,7 +17,8 @@ export class IdentityProvider {
     grants: string[] = [];
     /** Further claims of the next tokens. */
     claims: Record<string, unknown> = {};
-    private readonly server = createServer();
+    /** Answers 503 until {@link serve}, because a node asks for the keys while it starts. */
+    private readonly server = createServer((_, response) => response.writeHead(503).end());
     private readonly secret = randomUUID();
     private endLogin?: () => Promise<void>;
 
@@ -38,7 +39,7 @@ export class IdentityProvider {
         provider.on("grant.success", ({ oidc }) => this.grants.push(String(oidc.params?.grant_type)));
         provider.on("grant.error", (_, error) => this.grants.push(error.error));
         const answer = provider.callback();
-        this.server.on("request", (request, response) => {
+        this.server.removeAllListeners("request").on("request", (request, response) => {
             void (request.url?.startsWith("/interaction/")
                 ? this.interact(provider, request, response)
                 : answer(request, response));
