@@ -62,8 +62,7 @@ record FuzzAnswer(String head, String body) {
 
     /** Fails if the response reveals internals, has a server error that is not allowed, or is an error in an unknown format. */
     void check() {
-        // Open Liberty repeats an unknown version of HTTP in its refusal.
-        assertThat(head).containsPattern("\\AHTTP/(?:1\\.|\\d+\\.\\d+ 400 )");
+        assertThat(head).startsWith("HTTP/1.");
         assertThat(status() < 500 || SERVER_ERRORS.contains(status()))
                 .as("status %d", status())
                 .isTrue();
