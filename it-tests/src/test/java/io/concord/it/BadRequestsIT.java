@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +30,8 @@ class BadRequestsIT {
     private static final int REQUESTS = Integer.getInteger("fuzz.requests", 5_000);
     private static final int FAILURES_SHOWN = 5;
     private static final long TIMER_BYTES_MAX = 16 << 20;
+    private static final long WORD_BYTES_MAX = 3 << 20;
+    private static final String PUT = "PUT /v1/kv/words HTTP/1.1\r\n";
 
     /** Matches a log line with an error or a stack trace, in any of the container's formats. */
     static final Pattern ALARM = Pattern.compile(
@@ -48,6 +53,53 @@ class BadRequestsIT {
             assertThat(liveBytes(cluster.pid("n1"), long[].class))
                     .as("heap of the timers")
                     .isLessThan(TIMER_BYTES_MAX);
+        }
+    }
+
+    /** Open Liberty's parser keeps the words of a head that it does not know, as arrays of characters. */
+    @Test
+    void unknown_words_of_requests_do_not_fill_the_heap() throws Exception {
+        try (var cluster = Clusters.of(1, "words")) {
+            cluster.startAllAndAwaitReady(Clusters.START_TIMEOUT);
+            var host = Host.of(cluster);
+            var logs = new LogFiles(cluster.files("n1"));
+            var before = liveBytes(cluster.pid("n1"), char[].class);
+
+            for (var i = 0; i < 100; i++) {
+                for (var head : headsWith("W" + i + "W".repeat(30_000))) {
+                    send(host, head);
+                }
+                var round = i;
+                var shortWords = IntStream.range(0, 100).mapToObj(word -> round + "-" + word + "w".repeat(240));
+                send(host, PUT + "Connection: " + shortWords.collect(Collectors.joining(", ")) + "\r\n");
+            }
+
+            assertThat(liveBytes(cluster.pid("n1"), char[].class) - before).isLessThan(WORD_BYTES_MAX);
+            assertThat(send(host, PUT + "Connection: New\r\nNew: new\r\n").status())
+                    .isEqualTo(204);
+            checkLogs(logs);
+        }
+    }
+
+    private static List<String> headsWith(String word) {
+        return List.of(
+                word + " /v1/kv/words HTTP/1.1\r\n",
+                "PUT " + word + "://localhost/v1/kv/words HTTP/1.1\r\n",
+                PUT + word + ": a\r\n",
+                PUT + "Connection: " + word + "\r\n",
+                PUT + "Expect: " + word + "\r\n",
+                PUT + "Content-Encoding: " + word + "\r\n",
+                PUT + "Transfer-Encoding: " + word + "\r\n");
+    }
+
+    /** Completes the head, sends it without a body, and checks the answer. */
+    private static FuzzAnswer send(Host host, String head) throws IOException {
+        try (var connection = new FuzzConnection(host.endpoint("n1"))) {
+            connection.send(head + "Host: localhost\r\nAuthorization: Bearer " + host.token(TokenGroup.WRITER)
+                    + "\r\nContent-Length: 0\r\n\r\n");
+            var answer = connection.answer(false).orElseThrow();
+            answer.check();
+            return answer;
         }
     }
 
