@@ -9,8 +9,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The server speaks HTTP/1.0 and HTTP/1.1. It refuses other versions, and does not answer in them. */
 @OnBothHosts
 class HttpVersionsIT extends PipelinedRequests {
+    /** Open Liberty refuses before Concord sees the request. The embedded server answers with a problem document. */
+    private final int refusal;
+
     HttpVersionsIT(Host host) {
         super(host);
+        this.refusal = host instanceof EmbeddedHost ? 400 : 505;
     }
 
     @ParameterizedTest
@@ -18,7 +22,7 @@ class HttpVersionsIT extends PipelinedRequests {
     void another_version_is_refused_and_the_server_goes_on(String version) throws IOException {
         var answer = answers("GET /v1/kv/nothing HTTP/" + version + "\r\nHost: localhost\r\n\r\n");
 
-        assertThat(answer).startsWith("HTTP/1.1 505");
+        assertThat(answer).startsWith("HTTP/1.1 " + refusal);
         assertThat(STATUS.matcher(answer).results().count()).as(answer).isOne();
         assertThat(answers("")).startsWith("HTTP/1.1 404");
     }
