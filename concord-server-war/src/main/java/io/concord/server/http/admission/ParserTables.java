@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Limits the tables in which Open Liberty's parser keeps each version, method, header name and similar word that a request ever
- * had. Without a limit, a caller without a token can fill the heap before any filter sees a request. One is enough if it has a
- * large version number, which becomes the length of an array.
+ * Limits the memory of Open Liberty's HTTP parser. The parser stores unknown versions, methods, header names and similar words in
+ * tables, and never removes them. So a caller without a token could fill the heap before any filter sees a request. A single
+ * request with a large version number is enough, because that number becomes the length of an array.
  *
  * <p>There is no setting for that. A new word joins the list {@code allKeys} before it joins the table, so this class replaces that
  * list by reflection, with the names of the fields in 26.0.0.5. {@code HttpVersionsIT} and {@code BadRequestsIT} fail if another
