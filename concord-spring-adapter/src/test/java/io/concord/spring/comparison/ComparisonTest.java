@@ -129,7 +129,10 @@ class ComparisonTest {
         boolean ofPut = mode.isLocal()
                 && actual.call().method().caching() == Signature.Caching.READ_UNLESS
                 && actual.result().matches("(Optional )?null");
-        return storable && hit && !ofPut && index > 0 && repeats(actual, all.get(index - 1)) ? "no hit" : null;
+        boolean repeated = index > 0
+                && repeats(actual, all.get(index - 1))
+                && !expected.uncached().get(index - 1).rollbackOnly();
+        return storable && hit && !ofPut && repeated ? "no hit" : null;
     }
 
     private static boolean isDelayed(Mode mode, Seen seen) {
@@ -168,11 +171,9 @@ class ComparisonTest {
                             seen.call().late() ? " late" : "",
                             seen));
         }
-        return text
-                + "  no cache: %s%n  Caffeine: %s%n  Concord:  %s%n"
-                        .formatted(
-                                expected.uncached().get(index),
-                                expected.caffeine().get(index),
-                                actual.get(index));
+        text.append("  no cache: %s%n  Caffeine: %s%n  Concord:  %s%n"
+                .formatted(expected.uncached().get(index), expected.caffeine().get(index), actual.get(index)));
+        // Surefire cuts its output at half of a surrogate pair.
+        return text.toString().replaceAll("\\p{Cs}", "?");
     }
 }

@@ -32,8 +32,9 @@ final class Run {
      * @param result the description of the value or exception
      * @param thrown whether the call itself threw, and not its future or publisher
      * @param thread where the method ran, and whether it had a transaction
+     * @param rollbackOnly whether a transaction that the container has begun can no longer commit after the call
      */
-    record Seen(Request request, Call call, String result, boolean thrown, String thread) {
+    record Seen(Request request, Call call, String result, boolean thrown, String thread, boolean rollbackOnly) {
         boolean failed() {
             return result.startsWith("failed");
         }
@@ -135,7 +136,9 @@ final class Run {
         } catch (ReflectiveOperationException | InterruptedException | TimeoutException e) {
             throw new AssertionError(call + " of " + request, e);
         }
-        return new Seen(request, call, result, thrown, String.valueOf(thread.get()));
+        boolean rollbackOnly =
+                request.transaction() != Transaction.SPRING && inTransaction() && container.getRollbackOnly();
+        return new Seen(request, call, result, thrown, String.valueOf(thread.get()), rollbackOnly);
     }
 
     private static CompletableFuture<?> subscribe(@Nullable Object answer) {
