@@ -232,14 +232,20 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
      */
     public void putTagged(Object key, @Nullable Object value, Set<String> tags) {
         directMisses.take(key);
-        Stages.await(policy.awaited(results.put(key, storable(key, value), tags), false));
+        var stored = storable(key, value);
+        Stages.await(
+                policy.awaited(policy.isRollbackOnly() ? results.evict(key) : results.put(key, stored, tags), false));
     }
 
     /** Fails while the cluster is unavailable, whatever the settings: only the cluster can tell that no other value is stored. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         directMisses.take(key);
-        return toValueWrapper(Stages.await(results.putIfAbsent(key, toStoreValue(value))));
+        var existing = Stages.await(results.putIfAbsent(key, toStoreValue(value)));
+        if (existing == null && policy.isRollbackOnly()) {
+            evictIfPresent(key);
+        }
+        return toValueWrapper(existing);
     }
 
     @Override

@@ -68,6 +68,11 @@ final class FailurePolicy implements ResultPolicy {
     }
 
     @Override
+    public boolean isRollbackOnly() {
+        return HAS_TRANSACTIONS && Transactions.isOuterRollbackOnly();
+    }
+
+    @Override
     public @Nullable Type resultType() {
         var call = MethodCall.current();
         return call == null ? null : call.resultType();

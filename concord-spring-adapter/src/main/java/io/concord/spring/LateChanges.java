@@ -27,9 +27,8 @@ final class LateChanges {
         }
     }
 
-    /** Returns whether a value must not be stored, because its transaction cannot commit and would not remove it. */
+    /** Returns whether the result of a call must not be stored, because its transaction has failed and would not remove it. */
     static boolean isUncommitted(@Nullable MethodCall call) {
-        return (call != null && call.isAsynchronous() && call.asynchronous().lateChanges().rolledBack)
-                || (FailurePolicy.HAS_TRANSACTIONS && Transactions.isOuterRollbackOnly());
+        return call != null && call.isAsynchronous() && call.asynchronous().lateChanges().rolledBack;
     }
 }

@@ -26,7 +26,7 @@ record Puts(ConcordSpringCache cache, CachedResults results, FailurePolicy polic
         var values = valueOf(call, value, delayed);
         return () -> {
             var keyThen = keys.get();
-            if (keyThen != null && LateChanges.isUncommitted(call)) {
+            if (keyThen != null && (LateChanges.isUncommitted(call) || policy.isRollbackOnly())) {
                 return isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
             }
             var valueThen = values.get();

@@ -83,7 +83,7 @@ final class Retrievals {
     CompletionStage<Object> load(Object key, Supplier<CompletionStage<Object>> loader) {
         var call = MethodCall.current();
         if (waitsForCluster(call)) {
-            return loadHere(key, loader);
+            return policy.isRollbackOnly() ? loadWithoutStoring(key, loader) : loadHere(key, loader);
         }
         if (results.isLocal()) {
             return loadLocally(call, key, loader);
@@ -124,6 +124,14 @@ final class Retrievals {
             thread.runQueued();
         }
         return ended;
+    }
+
+    /** Decides now, because the thread that completes the load does not see this thread's transaction. */
+    private CompletionStage<Object> loadWithoutStoring(Object key, Supplier<CompletionStage<Object>> loader) {
+        return CompletableFuture.completedFuture(key).thenCompose(given -> {
+            var found = results.get(given);
+            return found == null ? loader.get() : CompletableFuture.completedFuture(found);
+        });
     }
 
     /** Waits for the cluster and for the loads of other callers, but not for the method's own future. */

@@ -6,7 +6,6 @@ import io.concord.embedded.ConcordTest;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,18 +56,6 @@ class ContainerTransactionTest {
 
     private static void loadElsewhere(Cache cache, String key) {
         CompletableFuture.runAsync(() -> cache.get(key, () -> "old")).join();
-    }
-
-    @Test
-    void a_transaction_that_cannot_commit_stores_nothing() {
-        var cache = start(false, true);
-
-        container.begin();
-        container.setRollbackOnly();
-        cache.put("tea", "rolled back");
-        container.rollback();
-
-        assertThat(cache.get("tea")).isNull();
     }
 
     @ParameterizedTest

@@ -56,6 +56,11 @@ public interface ResultPolicy {
         return null;
     }
 
+    /** Returns whether the current thread's transaction cannot commit, and may not report its end. Loaded values are not stored then. */
+    default boolean isRollbackOnly() {
+        return false;
+    }
+
     /** Receives a write at the end of a transaction. Returns the stage that the transaction waits for. */
     default CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
         return write;

@@ -145,7 +145,7 @@ public final class ResultState {
     }
 
     CompletionStage<FillResult> awaitedFill(Slot slot, Object value, long stamp) {
-        if (policy.isOffline() && !store.servesStale()) {
+        if ((policy.isOffline() && !store.servesStale()) || policy.isRollbackOnly()) {
             return CompletableFuture.completedFuture(FillResult.NOTHING);
         }
         removeAtRollback(slot);
