@@ -1125,8 +1125,9 @@
         <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <slice.minutes>8</slice.minutes>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
-        <!-- Enough cases to contain every kind of decision with any seed. -->
+        <!-- Enough cases to contain every kind of decision, and the demanded share of snapshots, with any seed. -->
         <access.triples>30000</access.triples>
+        <raft.simulation.schedules>500</raft.simulation.schedules>
       </properties>
     </profile>
     <!-- Runs for hours: a million simulated schedules, every fault fifty times, 100,000 locks, and a backup of a million entries. -->
