@@ -125,14 +125,23 @@ class ComparisonTest {
                         && !expected.program().argument().isUnusual());
         boolean hit =
                 caffeine.thread().equals(Run.HIT) && caffeine.result().equals(actual.result()) && !actual.failed();
-        // Only a put can have cached this result, and a local put does not reach the other instance.
-        boolean ofPut = mode.isLocal()
+        // Only a put can have cached this result. A local put does not reach the other instance, and a rollback removes
+        // any.
+        boolean ofPut = (mode.isLocal() || followsRolledBackUpdate(all, index))
                 && actual.call().method().caching() == Signature.Caching.READ_UNLESS
                 && actual.result().matches("(Optional )?null");
         boolean repeated = index > 0
                 && repeats(actual, all.get(index - 1))
                 && !expected.uncached().get(index - 1).rollbackOnly();
         return storable && hit && !ofPut && repeated ? "no hit" : null;
+    }
+
+    private static boolean followsRolledBackUpdate(List<Seen> all, int index) {
+        return all.subList(0, index).stream()
+                .filter(seen -> !seen.call().method().caching().reads()
+                        && seen.call().id() == all.get(index).call().id())
+                .map(Seen::request)
+                .anyMatch(request -> request.transaction() != Transaction.NONE && !Run.commits(request, all));
     }
 
     private static boolean isDelayed(Mode mode, Seen seen) {

@@ -105,6 +105,10 @@ final class Run {
         CompletableFuture.runAsync(
                         () -> call(request, request.instance() + 1, request.meanwhile()), application.otherCaller)
                 .join();
+        return commits(request, seen);
+    }
+
+    static boolean commits(Request request, List<Seen> seen) {
         return request.commits() && seen.stream().noneMatch(one -> one.request() == request && one.failed());
     }
 
