@@ -1125,7 +1125,7 @@
         <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <slice.minutes>8</slice.minutes>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
-        <!-- Enough cases to contain every kind of decision, and the demanded share of snapshots, with any seed. -->
+        <!-- Both tests check their own coverage. With fewer cases, some seeds miss it. -->
         <access.triples>30000</access.triples>
         <raft.simulation.schedules>500</raft.simulation.schedules>
       </properties>

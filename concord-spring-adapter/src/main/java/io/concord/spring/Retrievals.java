@@ -126,7 +126,7 @@ final class Retrievals {
         return ended;
     }
 
-    /** Decides now, because the thread that completes the load does not see this thread's transaction. */
+    /** Bypasses the cache on a miss, because the thread that completes the load cannot see the rollback mark. */
     private CompletionStage<Object> loadWithoutStoring(Object key, Supplier<CompletionStage<Object>> loader) {
         return CompletableFuture.completedFuture(key).thenCompose(given -> {
             var found = results.get(given);

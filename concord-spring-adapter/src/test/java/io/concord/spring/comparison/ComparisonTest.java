@@ -125,8 +125,8 @@ class ComparisonTest {
                         && !expected.program().argument().isUnusual());
         boolean hit =
                 caffeine.thread().equals(Run.HIT) && caffeine.result().equals(actual.result()) && !actual.failed();
-        // Only a put can have cached this result. A local put does not reach the other instance, and a rollback removes
-        // any.
+        // Only a put can have cached this result.
+        // A local put does not reach the other instance, and a rollback undoes a put.
         boolean ofPut = (mode.isLocal() || followsRolledBackUpdate(all, index))
                 && actual.call().method().caching() == Signature.Caching.READ_UNLESS
                 && actual.result().matches("(Optional )?null");

@@ -56,7 +56,7 @@ public interface ResultPolicy {
         return null;
     }
 
-    /** Returns whether the current thread's transaction cannot commit, and may not report its end. Loaded values are not stored then. */
+    /** Returns whether the current thread's transaction is marked for rollback. If so, the cache does not store loaded values. */
     default boolean isRollbackOnly() {
         return false;
     }
