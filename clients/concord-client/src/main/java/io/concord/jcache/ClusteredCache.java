@@ -92,6 +92,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public void registerCacheEntryListener(CacheEntryListenerConfiguration<K, V> configuration) {
         open.lifeCycle().requireOpen();
+        results.requireSharedValues(getName());
         open.configuration().add(Objects.requireNonNull(configuration, "configuration"));
         try {
             open.listeners().register(configuration);

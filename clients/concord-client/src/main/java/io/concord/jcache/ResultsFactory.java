@@ -5,6 +5,7 @@ import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.local.LocalEntries;
 import io.concord.jcache.local.LocalSearch;
 import io.concord.jcache.local.Subscription;
@@ -14,6 +15,7 @@ import io.concord.jcache.operation.ResultEntries;
 import io.concord.jcache.result.ResultState;
 import io.concord.settings.NearSettings;
 import java.util.Locale;
+import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the {@link CachedResults} of one cache. Those with local values share them. Thread-safe. */
@@ -30,6 +32,14 @@ final class ResultsFactory {
         var settings = cache.open().settings();
         var mode = settings.mode(policy);
         if (mode.isLocal() && !entries.hasLoaderOrWriter()) {
+            if (cache.open()
+                    .configuration()
+                    .copy()
+                    .getCacheEntryListenerConfigurations()
+                    .iterator()
+                    .hasNext()) {
+                warn(CacheListeners.unheard(cache.getName()));
+            }
             var values = new LocalEntries(
                     entries,
                     subscription(cache.open()),
@@ -40,13 +50,20 @@ final class ResultsFactory {
             return new LocalResults(cache, entries, values, new ResultState(values, policy, manager.evictionRetries));
         }
         if (mode.isLocal()) {
-            System.getLogger(ResultsFactory.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "values=local has no effect on cache '" + cache.getName()
-                                    + "': it has a loader or a writer");
+            warn("values=local has no effect on cache '" + cache.getName() + "': it has a loader or a writer");
         }
         return new ClusteredResults(cache, entries, new ResultState(entries, policy, manager.evictionRetries));
+    }
+
+    private static void warn(String message) {
+        System.getLogger(ResultsFactory.class.getName()).log(System.Logger.Level.WARNING, message);
+    }
+
+    /** Refuses a listener, which would hear nothing of local values. */
+    void requireSharedValues(String cache) {
+        if (subscription != null) {
+            throw new CacheException(CacheListeners.unheard(cache));
+        }
     }
 
     private synchronized Subscription subscription(OpenCache<?, ?> open) {

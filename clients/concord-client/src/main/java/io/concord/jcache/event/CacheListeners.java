@@ -36,6 +36,13 @@ public final class CacheListeners<K, V> implements AutoCloseable {
         this.deliveries = new Deliveries(source.timeout(), threads.timer());
     }
 
+    /** Returns the message for a listener of a cache with local values. Only entries in the cluster have events. */
+    public static String unheard(String cache) {
+        return "a listener of cache '" + cache
+                + "' would not be called, because the cache has local values. Set concord.client.caches." + cache
+                + ".values=shared, or concord.cache.caches[" + cache + "].values=shared in Spring Boot";
+    }
+
     /**
      * Creates a listener and its filter, which receive every change from now on. Returns once the watch has started; the first
      * registration waits for that.
