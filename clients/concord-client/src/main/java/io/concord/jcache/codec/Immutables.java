@@ -83,7 +83,7 @@ public final class Immutables {
         return isKey && type.getName().equals(SimpleKeys.CLASS) && all(SimpleKeys.arguments(object));
     }
 
-    private static boolean isSimple(Object object) {
+    static boolean isSimple(Object object) {
         var type = object.getClass();
         return SIMPLE.contains(type)
                 || object instanceof Enum

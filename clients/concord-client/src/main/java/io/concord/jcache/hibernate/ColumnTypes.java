@@ -1,10 +1,8 @@
 package io.concord.jcache.hibernate;
 
-import java.lang.reflect.Modifier;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -16,13 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets JVMs share the results of native queries. Such a result begins with the types of its columns, which belong to one session
- * factory, so they are stored by name. A type that Hibernate's registry lacks is a miss until this JVM has stored it once. Uses
- * reflection, because the fields differ between versions of Hibernate. Thread-safe.
+ * factory, so they are stored by name. A type that Hibernate's registry lacks is a miss until this JVM has stored it once.
+ * Thread-safe.
  */
 final class ColumnTypes {
-    /** The position of the rows among the fields of Hibernate's item. */
-    private static final int ROWS = 1;
-
     /** The position of the types among the fields of the metadata. */
     private static final int TYPES = 1;
 
@@ -57,10 +52,11 @@ final class ColumnTypes {
     }
 
     private Object withNames(Object item) throws ReflectiveOperationException {
-        if (!(firstRow(item) instanceof CachedJdbcValuesMetadata metadata)) {
+        var rows = HibernateItem.rows(item);
+        if (rows.isEmpty() || !(rows.get(0) instanceof CachedJdbcValuesMetadata metadata)) {
             return item;
         }
-        var fields = fields(metadata);
+        var fields = HibernateItem.fields(metadata);
         fields[TYPES] = Arrays.stream((BasicType<?>[]) fields[TYPES])
                 .map(type -> type == null ? "" : remember(type))
                 .toArray(String[]::new);
@@ -80,7 +76,7 @@ final class ColumnTypes {
             }
         }
         fields[TYPES] = types;
-        return withFirstRow(item, construct(CachedJdbcValuesMetadata.class, fields));
+        return withFirstRow(item, HibernateItem.construct(CachedJdbcValuesMetadata.class, fields));
     }
 
     private String remember(BasicType<?> type) {
@@ -110,36 +106,9 @@ final class ColumnTypes {
         return byName.get(name);
     }
 
-    private static @Nullable Object firstRow(Object item) throws IllegalAccessException {
-        return item.getClass().getName().endsWith("QueryResultsCacheImpl$CacheItem")
-                        && fields(item)[ROWS] instanceof List<?> rows
-                        && !rows.isEmpty()
-                ? rows.get(0)
-                : null;
-    }
-
     private static Object withFirstRow(Object item, Object first) throws ReflectiveOperationException {
-        var fields = fields(item);
-        var rows = new ArrayList<Object>((List<?>) fields[ROWS]);
+        var rows = new ArrayList<Object>(HibernateItem.rows(item));
         rows.set(0, first);
-        fields[ROWS] = rows;
-        return construct(item.getClass(), fields);
-    }
-
-    private static Object[] fields(Object object) throws IllegalAccessException {
-        var values = new ArrayList<Object>();
-        for (var field : object.getClass().getDeclaredFields()) {
-            if (!Modifier.isStatic(field.getModifiers())) {
-                field.setAccessible(true);
-                values.add(field.get(object));
-            }
-        }
-        return values.toArray();
-    }
-
-    private static Object construct(Class<?> type, Object[] fields) throws ReflectiveOperationException {
-        var constructor = type.getDeclaredConstructors()[0];
-        constructor.setAccessible(true);
-        return constructor.newInstance(fields);
+        return HibernateItem.withRows(item, rows);
     }
 }

@@ -4,6 +4,7 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.Outage;
+import io.concord.jcache.event.CacheListeners;
 import io.concord.transport.StoreConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javax.cache.CacheException;
+import javax.cache.configuration.CompleteConfiguration;
 import org.hibernate.SessionFactory;
 import org.hibernate.SessionFactoryObserver;
 import org.hibernate.boot.Metadata;
@@ -39,6 +42,7 @@ import org.hibernate.cache.spi.support.DomainDataStorageAccess;
 import org.hibernate.cache.spi.support.StorageAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.event.spi.EventType;
 import org.jspecify.annotations.Nullable;
 
 /** Hibernate's regions for JCache, with Concord's own access classes if the provider is Concord. Other providers are used unchanged. */
@@ -51,6 +55,7 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
     private final Outage outage = new Outage(() -> ((ConcordCaches) getCacheManager()).pingAsync());
     private final Map<Object, RegionCache> regions = new ConcurrentHashMap<>();
     private volatile @Nullable Fingerprints fingerprints;
+    private volatile @Nullable Mapping mapping;
     private volatile @Nullable String database;
     private volatile @Nullable UUID queryLabel;
     private volatile @Nullable RegionCache tables;
@@ -66,6 +71,9 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
             return;
         }
         fingerprints = new Fingerprints(metadata);
+        mapping = new Mapping(metadata, sessions);
+        StatementObserver.start(sessions.getServiceRegistry());
+        sessions.getEventEngine().getListenerRegistry().prependListeners(EventType.DELETE, new DetachedDeletes());
         database = DatabaseIdentity.of(sessions);
         queryLabel = label(required(fingerprints).ofAll());
         sessions.addObserver(new SessionFactoryObserver() {
@@ -84,6 +92,18 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
                 }));
             }
         });
+    }
+
+    Mapping mapping() {
+        return required(mapping);
+    }
+
+    /** Clears all regions after a write that had no transaction. */
+    void evictAllAfterCommit() {
+        regions.values().stream()
+                .map(region -> region.evictAfterCommit(RegionCache.ALL))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     private void awaitEach(Function<RegionCache, CompletionStage<?>> work) {
@@ -112,8 +132,18 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
         var cache = (ConcordCache<?, ?>) ((JCacheAccessImpl) ofJCache).getUnderlyingCache();
         cache.useForResults(Eviction.UNSET, evictable);
         var region = new RegionCache(cache, outage, label);
+        if (region.local() != null && hasListeners(cache)) {
+            throw new CacheException(CacheListeners.unheard(cache.getName()));
+        }
         connection = region.requests.connection();
         return region;
+    }
+
+    // Justification: the cache API takes a raw class.
+    @SuppressWarnings("unchecked")
+    private static boolean hasListeners(ConcordCache<?, ?> cache) {
+        CompleteConfiguration<?, ?> configuration = cache.getConfiguration(CompleteConfiguration.class);
+        return configuration.getCacheEntryListenerConfigurations().iterator().hasNext();
     }
 
     private RegionCache cacheOf(DomainDataRegionConfig config, DomainDataRegionBuildingContext context) {
@@ -148,17 +178,17 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
         return new DomainDataRegionTemplate(config, this, storage, getImplicitCacheKeysFactory(), context) {
             @Override
             public EntityDataAccess generateEntityAccess(EntityDataCachingConfig role) {
-                return new EntityAccess(this, cache, role);
+                return new EntityAccess(this, cache, role, mapping());
             }
 
             @Override
             public CollectionDataAccess generateCollectionAccess(CollectionDataCachingConfig role) {
-                return new CollectionAccess(this, cache, role);
+                return new CollectionAccess(this, cache, role, mapping());
             }
 
             @Override
             public NaturalIdDataAccess generateNaturalIdAccess(NaturalIdDataCachingConfig role) {
-                return new NaturalIdAccess(this, cache, role);
+                return new NaturalIdAccess(this, cache, role, mapping());
             }
         };
     }

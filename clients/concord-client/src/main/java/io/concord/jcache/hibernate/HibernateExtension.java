@@ -30,7 +30,7 @@ public final class HibernateExtension implements ServiceContributor, Integrator 
     public void contribute(StandardServiceRegistryBuilder services) {
         if (APPLIES) {
             services.addInitiator(WriteObserver.initiator());
-            services.addInitiator(BulkObserver.initiator());
+            services.addInitiator(StatementObserver.initiator());
             services.addInitiator(new RegionFactoryInitiator() {
                 @Override
                 protected RegionFactory resolveRegionFactory(

@@ -4,14 +4,24 @@ import org.hibernate.cache.cfg.spi.NaturalIdDataCachingConfig;
 import org.hibernate.cache.spi.access.NaturalIdDataAccess;
 import org.hibernate.cache.spi.access.SoftLock;
 import org.hibernate.cache.spi.support.DomainDataRegionTemplate;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
 /** The access to the natural ids of one hierarchy of entities. */
 final class NaturalIdAccess extends RowAccess implements NaturalIdDataAccess {
-    NaturalIdAccess(DomainDataRegionTemplate region, RegionCache cache, NaturalIdDataCachingConfig config) {
-        super(region, cache, config.getAccessType(), null);
+    private final String rootName;
+
+    NaturalIdAccess(
+            DomainDataRegionTemplate region, RegionCache cache, NaturalIdDataCachingConfig config, Mapping mapping) {
+        super(region, cache, mapping.tenants, config.getAccessType(), null);
+        this.rootName = config.getNavigableRole().getFullPath();
+    }
+
+    @Override
+    EntityPersister entity(SessionFactoryImplementor sessions) {
+        return sessions.getMappingMetamodel().getEntityDescriptor(rootName);
     }
 
     /** Hibernate asks for the natural id of each loaded row before it stores it. That is not worth a round trip. */
@@ -56,6 +66,6 @@ final class NaturalIdAccess extends RowAccess implements NaturalIdDataAccess {
 
     @Override
     public void evict(Object key) {
-        evictAfterCommit(key);
+        cache.evictAfterCommit(key).join();
     }
 }

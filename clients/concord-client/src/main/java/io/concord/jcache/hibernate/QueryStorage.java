@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hibernate.cache.spi.QueryKey;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -87,11 +88,14 @@ final class QueryStorage extends RegionStorage {
             return null;
         }
         var marked = Arrays.asList((String[]) entry[3]);
-        context.outdatesQuery = table -> {
+        Predicate<Object> isOutdated = table -> {
             int fingerprint = tables.name(table).fingerprint();
-            boolean outdates = tables.isBypassed(table)
+            return tables.isBypassed(table)
                     || changed.test(fingerprint)
                     || marked.contains(Integer.toString(fingerprint));
+        };
+        context.outdatesQuery = table -> {
+            boolean outdates = isOutdated.test(table);
             if (outdates) {
                 // Hibernate asks for no further table.
                 region.activity.rejectHit();
@@ -99,7 +103,11 @@ final class QueryStorage extends RegionStorage {
             }
             return outdates;
         };
-        return types.resolved(entry[0], session.getFactory().getTypeConfiguration());
+        if (context.undeclaredTables.stream().anyMatch(isOutdated)) {
+            return null;
+        }
+        var item = types.resolved(entry[0], session.getFactory().getTypeConfiguration());
+        return item == null ? null : region.copies.ofQuery(item);
     }
 
     private CompletionStage<IntPredicate> changedSince(long stamp) {
@@ -122,13 +130,14 @@ final class QueryStorage extends RegionStorage {
             region.activity.loaded(context.queryNanos);
             context.queryNanos = 0;
         }
-        var start = context.startOfLoad();
+        var start = context.start();
         var marks = region.policy.isOffline() ? null : tables.marksFor(LocalCache.ANY_KEY, start);
-        if (marks != null && marks.isUsableFor(start)) {
+        var copy = marks != null && marks.isUsableFor(start) ? region.copies.ofQuery(item) : null;
+        if (marks != null && copy != null) {
             var uncommitted = tables.changing().stream()
                     .map(table -> Integer.toString(tables.name(table).fingerprint()));
             Object[] entry = {
-                region.local() == null ? types.named(item) : item,
+                region.local() == null ? types.named(copy) : copy,
                 connection.clusterId(),
                 connection.clusterStamp(marks.stampFor(start)),
                 Stream.concat(marks.marked().stream(), uncommitted).toArray(String[]::new)

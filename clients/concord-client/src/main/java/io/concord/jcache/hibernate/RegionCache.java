@@ -40,6 +40,7 @@ final class RegionCache {
     final RowRequests requests;
     final ChangeMarks marks;
     final CacheActivity activity;
+    final PrivateValues copies;
 
     /** Counts the evictions by the application. It may have changed a row by JDBC, after its transaction wrote that row. */
     final AtomicLong manualEvictions = new AtomicLong();
@@ -63,6 +64,7 @@ final class RegionCache {
         this.requests = new RowRequests(parts.shared());
         this.marks = new ChangeMarks(requests);
         this.fills = new BackgroundFills(requests, policy, this::name);
+        this.copies = new PrivateValues(policy::notStored);
         this.sharedLabel = sharedLabel;
     }
 
@@ -262,6 +264,12 @@ final class RegionCache {
                 : CompletableFuture.allOf(names(key).stream()
                         .map(name -> change(key, new Scope.One(name), () -> requests.evict(name, 0)))
                         .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Never fails, because the database may have committed. */
+    CompletableFuture<?> evictAfterCommit(Object key) {
+        return evict(key)
+                .handle((done, failure) -> failure == null || policy.tolerates(RegionChanges.NOT_EVICTED, failure));
     }
 
     /** Completes when the waiting fills and evictions were sent. */

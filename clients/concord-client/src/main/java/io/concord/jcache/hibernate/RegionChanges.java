@@ -5,6 +5,7 @@ import io.concord.core.model.Key;
 import io.concord.core.operation.DataOutcome;
 import io.concord.jcache.result.Scope;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -51,10 +52,21 @@ final class RegionChanges {
         /** The value is stored if no other change has come after this stamp. */
         private volatile long stamp;
 
+        /** Whether another change has come between the first stamp and the commit. */
+        private volatile boolean hasConflict;
+
+        private final Set<RegionCache> clearedOnConflict = new HashSet<>();
+
         private Change(Object key, Set<Key> names, long stamp) {
             this.key = key;
             this.names = names;
             this.stamp = stamp;
+        }
+
+        /** Demands that a region is cleared if another transaction changes this key between the stamp and the commit. */
+        void clearOnConflict(RegionCache dependent, long since) {
+            clearedOnConflict.add(dependent);
+            stamp = since;
         }
 
         /** The other names are those of earlier clients. */
@@ -125,6 +137,7 @@ final class RegionChanges {
                                 : evict(change, name, timestamp)))
                         .thenAccept(evicted -> {
                             if (change.isStoredAs(name)) {
+                                change.hasConflict = !evicted.unchanged();
                                 change.stamp = evicted.stamp();
                             }
                         }));
@@ -143,6 +156,9 @@ final class RegionChanges {
         var evictions = each(
                 changes.values(),
                 (change, each) -> evict(change, each, timestamp).thenAccept(evicted -> {
+                    if (change.isStoredAs(each) && !change.hasConflict && evicted.unchanged()) {
+                        change.clearedOnConflict.clear();
+                    }
                     if (committed
                             && knowsValues()
                             && change.value != null
@@ -155,6 +171,11 @@ final class RegionChanges {
         return size() > 100
                 ? evictions.thenCompose(evicted -> unmark.get())
                 : CompletableFuture.allOf(evictions, unmark.get());
+    }
+
+    /** Returns the regions that a conflict makes old. An eviction that has failed counts as one. Call it after the last request. */
+    Stream<RegionCache> conflicts() {
+        return changes.values().stream().flatMap(change -> change.clearedOnConflict.stream());
     }
 
     /** Lets this JVM use the keys again. */

@@ -13,7 +13,9 @@ import org.hibernate.cache.spi.entry.StandardCacheEntryImpl;
 import org.hibernate.cache.spi.support.AbstractCachedDomainDataAccess;
 import org.hibernate.cache.spi.support.AbstractReadWriteAccess.Item;
 import org.hibernate.cache.spi.support.DomainDataRegionTemplate;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
 /** The access to entities, collections and natural ids, for all strategies. A load is a fill, and a change is an eviction. It takes no lock. */
@@ -23,6 +25,7 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
 
     final RegionCache cache;
     final CacheKeysFactory keys;
+    final Tenants tenants;
     private final AccessType strategy;
     private final @Nullable Comparator<Object> versions;
 
@@ -31,14 +34,19 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
     RowAccess(
             DomainDataRegionTemplate region,
             RegionCache cache,
+            Tenants tenants,
             AccessType strategy,
             @Nullable Comparator<Object> versions) {
         super(region, region.getCacheStorageAccess());
         this.cache = cache;
         this.keys = new StableKeys(region.getEffectiveKeysFactory());
+        this.tenants = tenants;
         this.strategy = strategy;
         this.versions = versions;
     }
+
+    /** Returns the entity whose rows these are, or that owns them. */
+    abstract EntityPersister entity(SessionFactoryImplementor sessions);
 
     @Override
     public AccessType getAccessType() {
@@ -52,7 +60,7 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
             // An item from the future shows a wrong clock. It is current all the same.
             if (item.isReadable(timestamp(session))
                     || !item.isReadable(getRegion().getRegionFactory().nextTimestamp())) {
-                return item.getValue();
+                return cache.copies.ofEntry(item.getValue());
             }
             cache.activity.rejectHit();
             TransactionContext.of(session).missed(key);
@@ -65,7 +73,7 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
             var newRow = TransactionContext.of(session).newRow(cache, key);
             return newRow == null ? null : newRow.uncommitted;
         }
-        return stored;
+        return stored == null ? null : cache.copies.ofEntry(stored);
     }
 
     private static long timestamp(SharedSessionContractImplementor session) {
@@ -100,8 +108,12 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
                         ? versions != null && version != null && item.isWriteable(timestamp, version, versions)
                         : !minimal && (cache.local() != null || differs(cached, value)));
         var context = TransactionContext.of(session);
-        var start = context.startOfLoad();
-        var entry = stored(value, version, timestamp);
+        var start = context.start();
+        var copy = cache.copies.ofEntry(value);
+        if (copy == null) {
+            return false;
+        }
+        var entry = stored(copy, version, timestamp);
         if (!context.hasWritten()) {
             // Hibernate's other strategies count a put even if the row is cached already.
             return cache.fill(key, entry, version, start, replaces)
@@ -136,7 +148,8 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
 
     @Override
     public void remove(SharedSessionContractImplementor session, Object key) {
-        TransactionContext.of(session).change(cache, key, change -> {
+        var changed = tenants.ownsRows(session, entity(session.getFactory())) ? key : RegionCache.ALL;
+        TransactionContext.of(session).change(cache, changed, change -> {
             change.isInsert = false;
             change.value = null;
             change.uncommitted = null;
@@ -147,15 +160,20 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
     boolean written(SharedSessionContractImplementor session, Object key, Object value) {
         return TransactionContext.of(session).change(cache, key, change -> {
                     change.value = null;
-                    change.uncommitted = change.isNewRow ? value : null;
+                    change.uncommitted = change.isNewRow ? storable(value) : null;
                 })
                 && strategy == AccessType.TRANSACTIONAL;
+    }
+
+    /** Returns a value that Hibernate has written, or null if a load of its row could return another one. */
+    @Nullable Object storable(Object written) {
+        return PrivateValues.canBeShared(written) ? null : written;
     }
 
     /** Records the committed value. Returns whether Hibernate's statistics count a put now. */
     boolean committed(
             SharedSessionContractImplementor session, Object key, @Nullable Object value, @Nullable Object version) {
-        var stored = value == null || strategy == AccessType.NONSTRICT_READ_WRITE
+        var stored = value == null || storable(value) == null || strategy == AccessType.NONSTRICT_READ_WRITE
                 ? null
                 : stored(value, version, getRegion().getRegionFactory().nextTimestamp());
         return TransactionContext.of(session).change(cache, key, change -> {
@@ -177,26 +195,33 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
     public void removeAll(SharedSessionContractImplementor session) {
         var deferred = DEFERRED.get();
         DEFERRED.remove();
-        TransactionContext.of(session).noteWrite();
-        if (TransactionContext.of(session).change(cache, RegionCache.ALL, change -> {})
+        if (clear(session)
                 && deferred != null
                 && deferred.getKey().equals(getRegion().getName())) {
             deferred.getValue().set(true);
         }
     }
 
+    /** Records that any row may have changed. Returns whether the end of a transaction will clear the region. */
+    boolean clear(SharedSessionContractImplementor session) {
+        TransactionContext.of(session).noteWrite();
+        return TransactionContext.of(session).change(cache, RegionCache.ALL, change -> {});
+    }
+
     @Override
     public void unlockRegion(@Nullable SoftLock lock) {
         if (!(lock instanceof RegionLock own && own.deferred().get())) {
-            evictAfterCommit(RegionCache.ALL);
+            cache.evictAfterCommit(RegionCache.ALL).join();
         }
     }
 
-    /** Never throws, because the database may have committed. */
-    void evictAfterCommit(Object key) {
-        cache.evict(key)
-                .handle((done, failure) ->
-                        failure == null || cache.policy.tolerates(RegionChanges.NOT_EVICTED, failure))
-                .join();
+    /** Hibernate's {@code Cache} makes its keys without a tenant, and the entry can belong to any. */
+    @Override
+    public void evict(Object key) {
+        if (tenants.exist()) {
+            evictAll();
+        } else {
+            super.evict(key);
+        }
     }
 }

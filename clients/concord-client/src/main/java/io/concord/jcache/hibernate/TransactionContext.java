@@ -4,9 +4,8 @@ import io.concord.transport.StoreConnection;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hibernate.SessionEventListener;
-import org.hibernate.StatelessSession;
 import org.hibernate.cache.spi.CacheTransactionSynchronization;
-import org.hibernate.cache.spi.RegionFactory;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
 import org.hibernate.resource.transaction.spi.TransactionObserver;
@@ -41,12 +38,21 @@ final class TransactionContext implements CacheTransactionSynchronization {
     /** The {@link System#nanoTime} at which a query missed; 0 once its load is counted. */
     long queryNanos;
 
+    /** The tables that the SQL of the current query names, although Hibernate does not ask for them. */
+    List<String> undeclaredTables = List.of();
+
+    /** Whether the session has taken over a detached entity, whose attributes can be older than the session. */
+    boolean hasDetached;
+
+    /** The stamp when the session was opened. Its entities are no older. */
+    final long opened;
+
     private final SharedSessionContractImplementor session;
     private final StoreConnection connection;
-    private final RegionFactory clock;
+    private final ConcordRegionFactory regions;
     private final Map<RegionCache, RegionChanges> changes = new LinkedHashMap<>();
     private final List<Runnable> waitingFills = new ArrayList<>();
-    private final Set<String> writtenTables = new HashSet<>();
+    private final Set<Object> newElements = Collections.newSetFromMap(new IdentityHashMap<>(0));
     private TransactionStart start;
     private long timestamp;
     private boolean isJoined;
@@ -54,17 +60,16 @@ final class TransactionContext implements CacheTransactionSynchronization {
     private @Nullable Object missedKey;
     private long missedNanos;
     private boolean hasWritten;
-    private boolean seesStatements;
+    private boolean seesProcedures;
 
-    /** Whether the connection may keep the snapshot of a load since the start. */
-    private boolean hasLoaded;
-
-    TransactionContext(SharedSessionContractImplementor session, StoreConnection connection, RegionFactory clock) {
+    TransactionContext(
+            SharedSessionContractImplementor session, StoreConnection connection, ConcordRegionFactory regions) {
         this.session = session;
         this.connection = connection;
-        this.clock = clock;
-        this.timestamp = clock.nextTimestamp();
+        this.regions = regions;
+        this.timestamp = regions.nextTimestamp();
         this.start = new TransactionStart(connection.stamp(), connection.nanoTime());
+        this.opened = start.stamp();
     }
 
     /** Sessions that share a connection have the context of its owner. */
@@ -76,9 +81,20 @@ final class TransactionContext implements CacheTransactionSynchronization {
         return (TransactionContext) owner.getCacheTransactionSynchronization();
     }
 
-    TransactionStart startOfLoad() {
-        hasLoaded = true;
+    /**
+     * Returns the opening of the session, or the end of its last transaction. The begin of a transaction does not count: without
+     * auto-commit, any earlier statement on the connection has taken the snapshot.
+     */
+    TransactionStart start() {
         return start;
+    }
+
+    Mapping mapping() {
+        return regions.mapping();
+    }
+
+    Tables tables() {
+        return mapping().tables();
     }
 
     void missed(Object key) {
@@ -94,11 +110,6 @@ final class TransactionContext implements CacheTransactionSynchronization {
         }
     }
 
-    private void restart() {
-        start = new TransactionStart(connection.stamp(), connection.nanoTime());
-        hasLoaded = false;
-    }
-
     @Override
     public long getCachingTimestamp() {
         return timestamp;
@@ -108,14 +119,11 @@ final class TransactionContext implements CacheTransactionSynchronization {
     public void transactionJoined() {
         transactionCompleted(false);
         isJoined = true;
-        if (session instanceof StatelessSession && !seesStatements) {
-            seesStatements = true;
-            session.getEventListenerManager().addListener(new StatelessWrites(session));
+        if (!seesProcedures) {
+            seesProcedures = true;
+            session.getEventListenerManager().addListener(new ProcedureCalls.Listener(session));
         }
-        timestamp = clock.nextTimestamp();
-        if (!hasLoaded) {
-            restart();
-        }
+        timestamp = regions.nextTimestamp();
     }
 
     /** Does nothing, because later callbacks can still flush. */
@@ -130,14 +138,13 @@ final class TransactionContext implements CacheTransactionSynchronization {
         }
         if (isJoined) {
             isJoined = false;
-            restart();
+            start = new TransactionStart(connection.stamp(), connection.nanoTime());
         }
     }
 
     /** Notes that later loads can contain uncommitted data: a new row, or a collection or formula that depends on one. */
-    synchronized void noteWrite(String... tables) {
+    synchronized void noteWrite() {
         if (isJoined && session.isTransactionInProgress()) {
-            Collections.addAll(writtenTables, tables);
             hasWritten = true;
             observeEnding();
         }
@@ -147,8 +154,16 @@ final class TransactionContext implements CacheTransactionSynchronization {
         return hasWritten;
     }
 
-    synchronized boolean hasWrittenAny(String[] tables) {
-        return Arrays.stream(tables).anyMatch(writtenTables::contains);
+    /** Notes an entity that this transaction has inserted, so that no committed collection contains it. */
+    synchronized void noteNewElement(@Nullable Object entity) {
+        if (hasWritten && newElements.size() < KEYS_MAX) {
+            newElements.add(entity);
+        }
+    }
+
+    /** Returns true only once for each entity, because it then has an owner. */
+    synchronized boolean isNewElement(@Nullable Object entity) {
+        return entity != null && newElements.remove(entity);
     }
 
     /** Returns false if too many fills wait already. */
@@ -161,7 +176,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
             waitingFills.forEach(Runnable::run);
         }
         waitingFills.clear();
-        writtenTables.clear();
+        newElements.clear();
         hasWritten = false;
     }
 
@@ -214,7 +229,12 @@ final class TransactionContext implements CacheTransactionSynchronization {
                     .join();
             own.release();
         });
+        var outdated = changes.values().stream()
+                .flatMap(RegionChanges::conflicts)
+                .distinct()
+                .toList();
         changes.clear();
+        outdated.forEach(region -> region.evictAfterCommit(RegionCache.ALL).join());
     }
 
     private Map<RegionChanges, CompletableFuture<?>> sendAll(Function<RegionChanges, CompletableFuture<?>> requests) {

@@ -1,7 +1,5 @@
 package io.concord.jcache.hibernate;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.Map;
 import org.hibernate.StatelessSession;
 import org.hibernate.boot.registry.StandardServiceInitiator;
@@ -12,14 +10,12 @@ import org.hibernate.engine.jdbc.mutation.internal.StandardMutationExecutorServi
 import org.hibernate.engine.jdbc.mutation.spi.BatchKeyAccess;
 import org.hibernate.engine.jdbc.mutation.spi.MutationExecutorService;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
-import org.hibernate.persister.collection.CollectionPersister;
-import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.service.spi.ServiceRegistryImplementor;
 import org.hibernate.sql.model.MutationOperationGroup;
 
 /**
- * Sees the writes that Hibernate does not report to a cache: those of uncached entities, of rows with a generated id, and of stateless
- * sessions. Event listeners cannot do that, because Hibernate 6 gives them no stateless session.
+ * Sees each write of a row, and adds its {@link SideEffects}. Hibernate reports no write of an uncached entity to a cache, and too
+ * little for stateless sessions. Event listeners cannot do that, because Hibernate 6 gives them no stateless session.
  */
 record WriteObserver(MutationExecutorService executors) implements MutationExecutorService {
     /** Leaves a service of the application alone, because a wrapper would hide its lifecycle. */
@@ -44,36 +40,27 @@ record WriteObserver(MutationExecutorService executors) implements MutationExecu
         if (!(session.getCacheTransactionSynchronization() instanceof TransactionContext)) {
             return executor;
         }
-        TransactionContext.of(session).noteWrite(tables(write));
-        return session instanceof StatelessSession
-                ? followedBy(executor, () -> StatelessWrites.report(write, session))
-                : executor;
-    }
-
-    private static String[] tables(MutationOperationGroup write) {
-        if (write.getMutationTarget() instanceof EntityPersister entity) {
-            return entity.getPropertySpaces();
+        var context = TransactionContext.of(session);
+        context.noteWrite();
+        var kind = RowWrite.Kind.of(write);
+        var effects = context.mapping().sideEffectsOf(kind);
+        boolean isStateless = session instanceof StatelessSession;
+        if (effects.isEmpty() && !isStateless) {
+            return executor;
         }
-        return write.getMutationTarget() instanceof CollectionPersister collection
-                ? collection.getCollectionSpaces()
-                : new String[0];
-    }
-
-    /** Uses a proxy, because the methods differ between Hibernate's versions. */
-    private static MutationExecutor followedBy(MutationExecutor executor, Runnable afterExecution) {
-        return (MutationExecutor) Proxy.newProxyInstance(
-                MutationExecutor.class.getClassLoader(),
-                new Class<?>[] {MutationExecutor.class},
-                (proxy, method, arguments) -> {
-                    try {
-                        return method.invoke(executor, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getTargetException();
-                    } finally {
-                        if (method.getName().equals("execute")) {
-                            afterExecution.run();
-                        }
-                    }
-                });
+        return Proxies.of(MutationExecutor.class, (proxy, method, arguments) -> {
+            if (!method.getName().equals("execute")) {
+                return Proxies.call(executor, method, arguments);
+            }
+            var evictions = effects.of(new RowWrite(write, executor.getJdbcValueBindings(), arguments[0], session));
+            try {
+                return Proxies.call(executor, method, arguments);
+            } finally {
+                evictions.forEach(Runnable::run);
+                if (isStateless) {
+                    StatelessWrites.report(kind, session);
+                }
+            }
+        });
     }
 }
