@@ -144,6 +144,8 @@
     <kubernetes-client.version>24.0.0</kubernetes-client.version>
     <swagger-parser.version>2.1.48</swagger-parser.version>
     <hibernate.version>7.4.17.Final</hibernate.version>
+    <!-- The oldest line that the client supports. Some tests run on it a second time. -->
+    <hibernate-6.version>6.6.53.Final</hibernate-6.version>
     <h2.version>2.5.252</h2.version>
     <postgresql.version>42.7.14</postgresql.version>
     <felix-framework.version>7.0.5</felix-framework.version>
@@ -184,6 +186,7 @@
     <access.triples>3000</access.triples>
     <fuzz.requests>3000</fuzz.requests>
     <forged.operations>3</forged.operations>
+    <hibernate.models>5</hibernate.models>
     <chaos.rounds>1</chaos.rounds>
     <lock.callers>3</lock.callers>
     <lock.acquisitions>200</lock.acquisitions>
@@ -1103,6 +1106,7 @@
         <access.triples>100000</access.triples>
         <fuzz.requests>50000</fuzz.requests>
         <forged.operations>1000</forged.operations>
+        <hibernate.models>40</hibernate.models>
         <lock.callers>10</lock.callers>
         <lock.acquisitions>5000</lock.acquisitions>
       </properties>

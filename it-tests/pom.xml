@@ -370,6 +370,7 @@
             <backup.entries>${backup.entries}</backup.entries>
             <fuzz.requests>${fuzz.requests}</fuzz.requests>
             <forged.operations>${forged.operations}</forged.operations>
+            <hibernate.models>${hibernate.models}</hibernate.models>
             <random.seed>${random.seed}</random.seed>
             <slice.minutes>${slice.minutes}</slice.minutes>
             <client.jar>${maven.multiModuleProjectDirectory}/concord-jcache-client/target/concord-jcache-client-${project.version}.jar</client.jar>
@@ -386,4 +387,48 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>wide</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <!-- Runs the tests that depend most on Hibernate's internals again, on its oldest supported line. -->
+              <execution>
+                <id>hibernate-6</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>hibernate-6</reportNameSuffix>
+                  <groups>any() | none()</groups>
+                  <includes>
+                    <include>MappingComparisonIT</include>
+                    <include>HiddenChangesIT</include>
+                  </includes>
+                  <classpathDependencyExcludes>
+                    <exclude>org.hibernate*</exclude>
+                    <exclude>jakarta.persistence</exclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>org.hibernate.orm</groupId>
+                      <artifactId>hibernate-jcache</artifactId>
+                      <version>${hibernate-6.version}</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                  <systemPropertyVariables>
+                    <hibernate.expected>${hibernate-6.version}</hibernate.expected>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

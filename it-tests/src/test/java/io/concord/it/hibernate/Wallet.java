@@ -52,6 +52,8 @@ class Wallet {
         @GeneratedValue(strategy = GenerationType.IDENTITY)
         int id;
 
+        int uses;
+
         @ManyToOne(fetch = FetchType.LAZY)
         @Nullable Wallet wallet;
     }

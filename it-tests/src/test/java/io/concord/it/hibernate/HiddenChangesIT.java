@@ -1,0 +1,326 @@
+package io.concord.it.hibernate;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.it.BesideSharedCluster;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.ParameterMode;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.cache.CacheException;
+import javax.cache.CacheManager;
+import javax.cache.configuration.FactoryBuilder;
+import javax.cache.configuration.MutableCacheEntryListenerConfiguration;
+import javax.cache.event.CacheEntryEvent;
+import javax.cache.event.CacheEntryRemovedListener;
+import org.hibernate.CacheMode;
+import org.hibernate.Session;
+import org.hibernate.SessionFactory;
+import org.hibernate.annotations.Cache;
+import org.hibernate.annotations.CacheConcurrencyStrategy;
+import org.hibernate.annotations.SQLRestriction;
+import org.hibernate.annotations.TenantId;
+import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Changes that Hibernate does not report to its cache reach all instances, and leave the other entries cached where they can. */
+@BesideSharedCluster
+@ParameterizedClass
+@ValueSource(strings = {"shared", "local"})
+@SuppressWarnings("NullAway.Init")
+class HiddenChangesIT {
+    @AutoClose
+    private static final EmbeddedConcord STORE = EmbeddedConcord.start();
+
+    private static final String PAY = "update Wallet set balance = 7 where id = ";
+
+    private static Wallets wallets;
+    private static SessionFactory writer;
+    private static SessionFactory reader;
+
+    @Parameter
+    String values;
+
+    @Entity(name = "Note")
+    @Cache(usage = CacheConcurrencyStrategy.READ_WRITE)
+    @SQLRestriction("text <> 'deleted'")
+    static class Note {
+        @Id
+        int id;
+
+        @TenantId
+        @Nullable String tenant;
+
+        String text = "";
+    }
+
+    @BeforeParameterizedClassInvocation
+    static void start(String values) throws Exception {
+        wallets = new Wallets(STORE, values);
+        wallets.sql("create alias run for 'io.concord.it.mappings.Application.run'");
+        wallets.sql("create table Note (id int primary key, tenant varchar, text varchar); create table Job (id int)");
+        writer = wallets.start(Map.of());
+        reader = wallets.start(Map.of());
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() throws Exception {
+        wallets.close();
+    }
+
+    @Test
+    void a_child_evicts_only_the_collections_of_its_parents() {
+        int first = wallets.add(reader);
+        int second = wallets.add(reader);
+        int other = wallets.add(reader);
+
+        int card = addCard(first);
+        wallets.assertCurrentUntilCached(first, reader);
+        writer.inTransaction(session -> session.find(Wallet.Card.class, card).uses++);
+        assertThat(hasCards(first)).isTrue();
+        move(card, second);
+        wallets.assertCurrentUntilCached(first, reader);
+        wallets.assertCurrentUntilCached(second, reader);
+        writer.inTransaction(session -> session.remove(session.find(Wallet.Card.class, card)));
+
+        wallets.assertCurrent(second, reader);
+        assertThat(hasCards(other)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"delete", "update"})
+    void a_session_writes_a_child_that_another_transaction_has_moved(String way) {
+        int first = wallets.add();
+        int second = wallets.add();
+        int card = addCard(first);
+
+        writer.inTransaction(session -> {
+            var remembered = session.find(Wallet.Card.class, card);
+            move(card, second);
+            wallets.assertCurrentUntilCached(second, reader);
+            wallets.assertCurrentUntilCached(first, reader);
+            if (way.equals("delete")) {
+                session.remove(remembered);
+            } else {
+                remembered.uses++;
+            }
+        });
+
+        wallets.assertCurrent(first, reader);
+        wallets.assertCurrent(second, reader);
+    }
+
+    @Test
+    void a_session_deletes_a_detached_child_that_was_moved() {
+        int first = wallets.add();
+        int second = wallets.add();
+        int card = addCard(first);
+        var detached = writer.fromTransaction(session -> session.find(Wallet.Card.class, card));
+        move(card, second);
+        wallets.assertCurrentUntilCached(second, reader);
+
+        writer.inTransaction(session -> session.remove(detached));
+
+        wallets.assertCurrent(second, reader);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"procedure", "query"})
+    void a_statement_that_commits_by_itself_evicts(String way) throws SQLException {
+        int id = wallets.add(reader, writer);
+
+        try (var connection = wallets.connect();
+                var session = writer.withOptions().connection(connection).openSession()) {
+            if (way.equals("procedure")) {
+                call(session, PAY + id);
+            } else {
+                session.createNativeQuery("select id from final table (" + PAY + id + ")", Integer.class)
+                        .list();
+            }
+        }
+
+        wallets.assertCurrent(id, reader, writer);
+    }
+
+    @Test
+    void a_query_that_declares_the_table_that_it_writes_evicts_no_other() {
+        int id = wallets.add(reader);
+
+        writer.inTransaction(session -> session.createNativeQuery(
+                        "select id from final table (insert into Job values (1))", Integer.class)
+                .addSynchronizedQuerySpace("Job")
+                .list());
+        writer.inTransaction(session -> session.createNativeQuery("select id from Wallet for update", Integer.class)
+                .list());
+
+        assertThat(hasCards(id)).isTrue();
+    }
+
+    @Test
+    void a_procedure_on_a_read_only_connection_evicts_nothing() throws SQLException {
+        int id = wallets.add(reader);
+
+        try (var connection = wallets.connect();
+                var session =
+                        writer.withOptions().connection(readOnly(connection)).openSession()) {
+            session.beginTransaction();
+            call(session, "select 1");
+            session.getTransaction().commit();
+        }
+
+        assertThat(hasCards(id)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"query", "JDBC"})
+    void a_statement_before_the_transaction_can_have_taken_its_snapshot(String way) throws SQLException {
+        int id = wallets.add();
+
+        try (var connection = wallets.connect();
+                var session = reader.withOptions().connection(connection).openSession()) {
+            connection.setAutoCommit(false);
+            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            if (way.equals("query")) {
+                session.createSelectionQuery("select max(balance) from Wallet", Integer.class)
+                        .list();
+            } else {
+                session.doWork(same -> Wallets.expected(same, id));
+            }
+            WalletChange.UPDATE.commit(writer, id);
+            session.beginTransaction();
+            session.setCacheMode(CacheMode.PUT);
+            assertThat(session.find(Wallet.class, id).balance).isZero();
+            session.getTransaction().commit();
+        }
+
+        wallets.assertCurrentUntilCached(id, reader, writer);
+    }
+
+    @Test
+    void the_entries_of_all_tenants_follow_an_eviction_the_root_tenant_and_a_restriction() throws Exception {
+        var settings = Map.of("hibernate.tenant_identifier_resolver", new RootByDefault(), Wallets.PREFIX, values);
+        var instance = wallets.start(settings, Note.class);
+        wallets.sql("insert into Note values (1, 'north', 'first')");
+        Function<Session, String> text =
+                session -> session.find(Note.class, 1) == null ? "absent" : session.find(Note.class, 1).text;
+        Consumer<String> expect = expected -> Wallets.eventually()
+                .until(() -> Wallets.statements(
+                                instance,
+                                () -> assertThat(asNorth(instance, text)).isEqualTo(expected))
+                        == 0);
+        expect.accept("first");
+
+        wallets.sql("update Note set text = 'by hand'");
+        instance.getCache().evict(Note.class, 1);
+        expect.accept("by hand");
+
+        instance.inTransaction(session -> session.find(Note.class, 1).text = "by root");
+        expect.accept("by root");
+
+        asNorth(instance, session -> session.find(Note.class, 1).text = "deleted");
+        assertThat(asNorth(instance, text)).isEqualTo("absent");
+    }
+
+    @Test
+    void a_listener_is_called_or_refused() {
+        var manager = (CacheManager) requireNonNull(reader.getProperties().get("hibernate.javax.cache.cache_manager"));
+        var name = reader.getProperties().get(Wallets.PREFIX) + "." + Wallet.class.getName();
+        var listener = new MutableCacheEntryListenerConfiguration<>(
+                FactoryBuilder.factoryOf(Removals.class), null, false, false);
+        int id = wallets.add(reader);
+
+        if (values.equals("local")) {
+            assertThatThrownBy(() -> manager.getCache(name).registerCacheEntryListener(listener))
+                    .isInstanceOf(CacheException.class)
+                    .hasMessageContaining("concord.client.caches." + name + ".values=shared");
+        } else {
+            Wallets.eventually().until(() -> writer.getCache().contains(Wallet.class, id));
+            manager.getCache(name).registerCacheEntryListener(listener);
+            WalletChange.UPDATE.commit(writer, id);
+            Wallets.eventually().until(() -> Removals.isCalled);
+            manager.getCache(name).deregisterCacheEntryListener(listener);
+        }
+    }
+
+    public static final class Removals implements CacheEntryRemovedListener<Object, Object> {
+        static volatile boolean isCalled;
+
+        @Override
+        public void onRemoved(Iterable<CacheEntryEvent<?, ?>> events) {
+            isCalled = true;
+        }
+    }
+
+    private static int addCard(int wallet) {
+        return writer.fromTransaction(
+                session -> session.find(Wallet.class, wallet).addCard(session).id);
+    }
+
+    private static void move(int card, int wallet) {
+        writer.inTransaction(
+                session -> session.find(Wallet.Card.class, card).wallet = session.getReference(Wallet.class, wallet));
+    }
+
+    private static boolean hasCards(int wallet) {
+        return reader.getCache().containsCollection(Wallet.class.getName() + ".cards", wallet);
+    }
+
+    private static void call(Session session, String sql) {
+        session.createStoredProcedureQuery("run")
+                .registerStoredProcedureParameter(1, String.class, ParameterMode.IN)
+                .setParameter(1, sql)
+                .execute();
+    }
+
+    /** H2 ignores {@code setReadOnly}. */
+    private static Connection readOnly(Connection connection) {
+        return (Connection) Proxy.newProxyInstance(
+                Connection.class.getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("isReadOnly") ? true : method.invoke(connection, arguments));
+    }
+
+    private static String asNorth(SessionFactory instance, Function<Session, String> work) {
+        try (var session =
+                instance.withOptions().tenantIdentifier((Object) "north").openSession()) {
+            session.beginTransaction();
+            var result = work.apply(session);
+            session.getTransaction().commit();
+            return result;
+        }
+    }
+
+    private static final class RootByDefault implements CurrentTenantIdentifierResolver<String> {
+        @Override
+        public String resolveCurrentTenantIdentifier() {
+            return "root";
+        }
+
+        @Override
+        public boolean validateExistingCurrentSessions() {
+            return false;
+        }
+
+        @Override
+        public boolean isRoot(String tenant) {
+            return tenant.equals("root");
+        }
+    }
+}
