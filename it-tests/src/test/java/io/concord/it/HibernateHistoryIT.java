@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Two JVMs with Hibernate and different clocks run random transactions on one database. With {@code -Dclient=released}, they use the
- * client of {@link ServerRelease#LAST}; the test fails with that of fcd284b2.
+ * client of {@link ServerRelease#LAST}.
  */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -97,7 +97,7 @@ class HibernateHistoryIT {
                 number,
                 database.url(),
                 prefix,
-                IS_RELEASED ? "shared" : values,
+                values,
                 Integer.toString(number),
                 clockError.toString());
     }

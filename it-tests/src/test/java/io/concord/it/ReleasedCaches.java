@@ -1,11 +1,13 @@
 package io.concord.it;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
 import jakarta.json.JsonObject;
@@ -19,7 +21,7 @@ import javax.cache.configuration.MutableConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 
-/** The caches of format level 3 in {@link ReleasedData}. The stored bytes have the names and fields of the records here. */
+/** The caches of format levels 3 and 4 in {@link ReleasedData}. The stored bytes have the names and fields of the records here. */
 final class ReleasedCaches implements AutoCloseable {
     record Offer(String title, Optional<Integer> price) {}
 
@@ -68,6 +70,33 @@ final class ReleasedCaches implements AutoCloseable {
                 lent.get("Emma") == 1 && lent.unwrap(NearCacheStatistics.class).localHits() > 0);
     }
 
+    /** Writes a maximum age, a plain entry beside cached ones, and a subscriber that lasts until {@link #close}. */
+    void writeLevel4(String part) throws IOException {
+        spring("aged-" + part, CacheSettings.DEFAULTS).put("Emma", 1);
+        var limited = admin().sendJson("PUT", "/v1/caches/max-age?namespace=aged-" + part, "{\"maxAge\":\"24h\"}");
+        assertThat(limited.statusCode()).as(Client.text(limited)).isEqualTo(200);
+
+        spring("mixed-" + part, CacheSettings.DEFAULTS).put("Emma", 1);
+        var plain = admin().send("PUT", Client.kv("mixed-" + part, "plain"), new byte[] {'1'});
+        assertThat(plain.statusCode()).as(Client.text(plain)).isEqualTo(201);
+
+        var local = local(part);
+        local.get("evicted", () -> "old");
+        local.evictIfPresent("evicted");
+        awaitLocalHit(local, "Emma");
+    }
+
+    Cache local(String part) {
+        return spring("local-" + part, CacheSettings.DEFAULTS.withValues(Values.LOCAL));
+    }
+
+    static void awaitLocalHit(Cache local, String key) {
+        await().atMost(Clusters.START_TIMEOUT).until(() -> {
+            local.get(key, () -> "loaded");
+            return local.get(key) != null;
+        });
+    }
+
     Cache spring(String name, CacheSettings settings) {
         return requireNonNull(ConcordCacheManager.builder(manager)
                 .withCache(name, settings)
@@ -80,8 +109,11 @@ final class ReleasedCaches implements AutoCloseable {
     }
 
     JsonObject namespace(String name) throws IOException {
-        return Client.json(SharedCluster.client(cluster, ReleasedData.NODE, TokenGroup.ADMIN)
-                .send("GET", Client.namespace(name), null));
+        return Client.json(admin().send("GET", Client.namespace(name), null));
+    }
+
+    Client admin() {
+        return SharedCluster.client(cluster, ReleasedData.NODE, TokenGroup.ADMIN);
     }
 
     @Override

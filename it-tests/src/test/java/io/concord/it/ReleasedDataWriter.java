@@ -90,6 +90,7 @@ class ReleasedDataWriter {
         writeHistory(part);
         writeCaches(part);
         caches.write(part);
+        caches.writeLevel4(part);
         writeNamedImport(part);
         alice.services().register(new Instance("shop-" + part, "a", "a.example", 8443, Map.of("zone", "Zürich")));
         alice.services().register(new Instance("shop-" + part, "b.example", 8080));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,8 +18,14 @@ record ServerRelease(Path war, Path classes, Path core) {
     private static final String VERSION = "0.1.0-SNAPSHOT";
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
-    /** The newest release. Its client and its adapter for Spring are built, too. */
-    static final String LAST = "fcd284b2";
+    /** The newest release. */
+    static final String LAST = "9c29bd2f";
+
+    /** The newest release of format level 3, which has no local caches. */
+    static final String LEVEL_3 = "fcd284b2";
+
+    /** The releases whose client and adapter for Spring are built, too. */
+    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_3);
 
     /** Returns the release that this build has installed. */
     static ServerRelease current() {
@@ -35,9 +42,13 @@ record ServerRelease(Path war, Path classes, Path core) {
                 engine.resolve("concord-core/target/concord-core-" + VERSION + ".jar"));
     }
 
-    /** Returns the class path of the tests, with the client and the adapter of the {@link #LAST} release as its only Concord jars. */
     static String lastClientClassPath() throws IOException {
-        var home = build(LAST);
+        return clientClassPath(LAST);
+    }
+
+    /** Returns the class path of the tests, with the client and the adapter of a release as its only Concord jars. */
+    static String clientClassPath(String commit) throws IOException {
+        var home = build(commit);
         var own = Stream.of(
                 Path.of("target", "test-classes").toAbsolutePath(),
                 home.resolve("clients/concord-client/target/concord-client-" + VERSION + ".jar"),
@@ -55,8 +66,9 @@ record ServerRelease(Path war, Path classes, Path core) {
         if (!Files.exists(done)) {
             Clusters.delete(home);
             Files.createDirectories(home);
-            var parts =
-                    commit.equals(LAST) ? "concord-server-war,concord-spring-adapter -Pquick" : "concord-server-war";
+            var parts = WITH_CLIENT.contains(commit)
+                    ? "concord-server-war,concord-spring-adapter -Pquick"
+                    : "concord-server-war";
             var line = ("cd '%s' && git -C '%s' archive -o \"$PWD/sources.tar\" %s && tar -xf sources.tar"
                             + " && exec ./mvnw -q -pl %s -am package -Dmaven.test.skip -Djacoco.skip")
                     .formatted(home, Clusters.projectHome(), commit, parts);

@@ -146,8 +146,8 @@ class UpgradeIT {
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void caches_work_while_members_leave_the_release_of_level_3_and_go_back_to_it() throws Exception {
-        var last = ServerRelease.built(ServerRelease.LAST);
-        start(last);
+        var level3 = ServerRelease.built(ServerRelease.LEVEL_3);
+        start(level3);
         Map<String, String> acknowledged;
         try (var database = new Postgres();
                 var rows = new VersionClients(Host.of(cluster), RowsApplication.class, "upgrade-calls");
@@ -155,7 +155,12 @@ class UpgradeIT {
                 var writes = AckedWrites.start(cluster, LOAD, List.of("n1"))) {
             database.execute(RowsApplication.SCHEMA);
             rows.start(0, database.url(), "0", RowsApplication.LOCAL);
-            rows.startWith(ServerRelease.lastClientClassPath(), 1, database.url(), "1", RowsApplication.COHERENT);
+            rows.startWith(
+                    ServerRelease.clientClassPath(ServerRelease.LEVEL_3),
+                    1,
+                    database.url(),
+                    "1",
+                    RowsApplication.COHERENT);
             awaitMore(methods, rows);
             restart("n1", ServerRelease.current(), true);
             restart("n2", ServerRelease.current(), true);
@@ -164,7 +169,7 @@ class UpgradeIT {
             }
             assertThat(admin("n1").post("/v1/cluster/snapshot").statusCode()).isEqualTo(200);
             awaitMore(methods, rows);
-            restart("n1", last, true);
+            restart("n1", level3, true);
             awaitMore(methods, rows);
             restart("n1", ServerRelease.current(), true);
             restart("n3", ServerRelease.current(), true);
@@ -179,6 +184,40 @@ class UpgradeIT {
         }
 
         assertAllMembersHave(acknowledged);
+    }
+
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void local_caches_of_both_releases_work_while_members_leave_the_last_release_and_go_back_to_it() throws Exception {
+        var last = ServerRelease.built(ServerRelease.LAST);
+        start(last);
+        try (var database = new Postgres();
+                var rows = new VersionClients(Host.of(cluster), RowsApplication.class, "upgrade-local-calls")) {
+            database.execute(RowsApplication.SCHEMA);
+            rows.start(0, database.url(), "0", RowsApplication.LOCAL);
+            rows.startWith(ServerRelease.lastClientClassPath(), 1, database.url(), "1", RowsApplication.LOCAL);
+            awaitLocalHitsAndWrites(rows);
+            restart("n1", ServerRelease.current(), true);
+            restart("n2", ServerRelease.current(), true);
+            if (Clusters.leader(cluster, ALL, TIMEOUT).equals("n3")) {
+                done("leader", "move");
+            }
+            assertThat(admin("n1").post("/v1/cluster/snapshot").statusCode()).isEqualTo(200);
+            awaitLocalHitsAndWrites(rows);
+            restart("n1", last, true);
+            awaitLocalHitsAndWrites(rows);
+            rows.finish();
+
+            assertThat(rows.history().staleReads()).isEmpty();
+        }
+        ALL.forEach(this::assertNoOtherDigest);
+    }
+
+    private static void awaitLocalHitsAndWrites(VersionClients rows) throws IOException {
+        long ofNew = rows.hits(0);
+        long ofOld = rows.hits(1);
+        rows.awaitUntil("local hits", () -> rows.hits(0) > ofNew + 100 && rows.hits(1) > ofOld + 100);
+        rows.awaitWrites(RowsApplication.KEYS, 3);
     }
 
     private static void awaitMore(CachedMethodLoad methods, VersionClients rows) throws IOException {
