@@ -1077,7 +1077,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- The tests that take long, and the random tests with new seeds and many more cases. -->
+    <!-- The tests that take long, and the random tests with many more cases. .ci/long sets their seed. -->
     <profile>
       <id>long</id>
       <properties>
@@ -1091,8 +1091,6 @@
         <tck.skip>false</tck.skip>
         <tests.parallel>false</tests.parallel>
         <jacoco.skip>true</jacoco.skip>
-        <random.seed>${maven.build.timestamp}</random.seed>
-        <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
         <simulation.seeds>500</simulation.seeds>
         <property.tries>3000</property.tries>
@@ -1107,7 +1105,7 @@
         <lock.acquisitions>5000</lock.acquisitions>
       </properties>
     </profile>
-    <!-- For CI: as many long tests as fit into its time, and the random tests with new seeds. -->
+    <!-- For CI: as many long tests as fit into its time, and the random tests. .ci/slice sets their seed. -->
     <profile>
       <id>slice</id>
       <properties>
@@ -1121,8 +1119,6 @@
         <tck.skip>false</tck.skip>
         <tests.parallel>false</tests.parallel>
         <jacoco.skip>true</jacoco.skip>
-        <random.seed>${maven.build.timestamp}</random.seed>
-        <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <slice.minutes>8</slice.minutes>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
         <!-- Both tests check their own coverage. With fewer cases, some seeds miss it. -->

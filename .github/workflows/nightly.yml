@@ -32,7 +32,8 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: .ci/long ${{ matrix.group }}
+      # Each night has a new seed. A second attempt of a run keeps it.
+      - run: .ci/long ${{ matrix.group }} -Drandom.seed=${{ github.run_id }}
         timeout-minutes: 45
       - if: failure()
         uses: actions/upload-artifact@v6

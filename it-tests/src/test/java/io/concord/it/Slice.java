@@ -33,7 +33,7 @@ public final class Slice implements ClassOrderer, ExecutionCondition {
             var order = SliceOrder.of(
                     context.getClassDescriptors().stream().map(Slice::name).toList(),
                     changed,
-                    git("rev-parse", "HEAD").get(0));
+                    System.getProperty("random.seed", "1"));
             context.getClassDescriptors()
                     .sort((a, b) -> Integer.compare(order.indexOf(name(a)), order.indexOf(name(b))));
         }
