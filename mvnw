@@ -147,6 +147,10 @@ MAVEN_HOME="${MAVEN_USER_HOME}/wrapper/dists/${distributionUrlNameMain-}/$(hash_
 
 exec_maven() {
   unset MVNW_VERBOSE MVNW_USERNAME MVNW_PASSWORD MVNW_REPOURL || :
+  # Not in the wrapper as Maven ships it: Concord's variables can name a real cluster, so no process of the build gets them.
+  for name in $(export -p | tr -c 'A-Za-z0-9_' '\n'); do
+    case "$name" in CONCORD_* | concord_*) unset "$name" ;; esac
+  done
   exec "$MAVEN_HOME/bin/$MVN_CMD" "$@" || die "cannot exec $MAVEN_HOME/bin/$MVN_CMD"
 }
 

@@ -173,6 +173,8 @@
     <!-- The serial collector needs the least time of all processors together, which several builds and tests share. Huge pages, on Linux, save page faults. -->
     <tests.memory>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.memory>
     <argLine>${tests.compiler} ${tests.memory}</argLine>
+    <!-- mvnw removes all of Concord's variables. With another launcher of Maven, tests still get no cluster and no token. -->
+    <tests.hidden-variables>CONCORD_ENDPOINTS,CONCORD_CLIENT_ENDPOINTS,CONCORD_PROFILE,CONCORD_PROFILES,CONCORD_TOKEN,CONCORD_TOKEN_FILE,CONCORD_CLIENT_TOKEN,CONCORD_CLIENT_TOKEN_FILE,CONCORD_CLIENT_TOKENFILE</tests.hidden-variables>
     <!-- Number of cases and first seed of the tests tagged "random". The profiles "long" and "soak" use more cases. -->
     <random.seed>1</random.seed>
     <simulation.seeds>40</simulation.seeds>
@@ -650,6 +652,7 @@
           <version>3.5.6</version>
           <configuration>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <excludedEnvironmentVariables>${tests.hidden-variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- By default the order is that of the directory on the disk, which differs between clones. -->
             <runOrder>alphabetical</runOrder>
@@ -703,6 +706,7 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <excludedEnvironmentVariables>${tests.hidden-variables}</excludedEnvironmentVariables>
           </configuration>
         </plugin>
         <plugin>
