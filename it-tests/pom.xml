@@ -322,6 +322,12 @@
       <artifactId>spring-jdbc</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- ClusterVariablesTest runs the tests of a user in another JVM. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- An OSGi framework that runs the client as a bundle, with support for ServiceLoader. -->
     <dependency>
       <groupId>org.apache.felix</groupId>

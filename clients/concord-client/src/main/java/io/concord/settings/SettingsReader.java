@@ -55,10 +55,19 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
         var ofManager =
                 new SettingSources.Found(uri.getScheme() + ":" + uri.getSchemeSpecificPart(), "the URI of the manager");
         return sources.property(ClientKey.ENDPOINTS)
-                .or(() -> uri.equals(ClientSettings.DEFAULT_URI)
-                        ? sources.ambient(ClientKey.ENDPOINTS)
-                        : Optional.of(ofManager))
+                .or(() -> uri.equals(ClientSettings.DEFAULT_URI) ? ambientAddress() : Optional.of(ofManager))
                 .filter(found -> EmbeddedAddress.isOne(found.value().toString()));
+    }
+
+    /** In a test, the embedded store of the file overrides the cluster of a variable. */
+    private Optional<SettingSources.Found> ambientAddress() {
+        return sources.systemProperty(ClientKey.ENDPOINTS)
+                .or(() -> sources.variable(ClientKey.ENDPOINTS)
+                        .filter(found -> EmbeddedAddress.isOne(found.value().toString())))
+                .or(() -> sources.inFile(ClientKey.ENDPOINTS)
+                        .filter(found ->
+                                ConfigVariables.isStoreOfTest(found.value().toString())))
+                .or(() -> sources.ambient(ClientKey.ENDPOINTS));
     }
 
     private ClusterAddress address(URI uri) {

@@ -13,6 +13,6 @@ public final class StoresOfThisJvm implements EmbeddedStores {
 
     @Override
     public Optional<String> addressOfTest() {
-        return TestScope.current().flatMap(TestScope::store).map(EmbeddedConcord::address);
+        return TestScope.nearest().map(TestScope::storeOrNew).map(EmbeddedConcord::address);
     }
 }

@@ -2,9 +2,11 @@ package io.concord.embedded;
 
 import io.concord.client.Concord;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class TestScope implements AutoCloseable {
     // Justification: the code that asks has no other connection to the test.
     private static final InheritableThreadLocal<TestScope> CURRENT = new InheritableThreadLocal<>();
+
+    /** The open scopes of all threads, the newest first. */
+    private static final Deque<TestScope> OPEN = new ConcurrentLinkedDeque<>();
 
     private final List<String> entries;
     private final boolean isSpring;
@@ -35,11 +40,17 @@ final class TestScope implements AutoCloseable {
         this.isSpring = isSpring;
         this.outer = current().orElse(null);
         CURRENT.set(this);
+        OPEN.push(this);
     }
 
     /** Returns the scope of this thread. A thread of a pool may have inherited one that has ended. */
     static Optional<TestScope> current() {
         return Optional.ofNullable(CURRENT.get()).filter(scope -> !scope.closed);
+    }
+
+    /** Returns the scope of this thread, or else the newest one: a test can use a pool whose threads it has not started. */
+    static Optional<TestScope> nearest() {
+        return current().or(() -> Optional.ofNullable(OPEN.peek()));
     }
 
     /** Starts a store with the entries of {@link ConcordTest#entries}. */
@@ -73,6 +84,11 @@ final class TestScope implements AutoCloseable {
             startNew();
         }
         return Optional.ofNullable(store);
+    }
+
+    /** Returns the store for a client. Before Spring's application starts, that is a separate one. */
+    synchronized EmbeddedConcord storeOrNew() {
+        return store().orElseGet(this::startNew);
     }
 
     /** Starts another store for this scope. The scope closes it, unless {@link #use} is called for it. */
@@ -121,6 +137,7 @@ final class TestScope implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        OPEN.remove(this);
         if (CURRENT.get() == this) {
             CURRENT.set(outer);
         }

@@ -3,14 +3,17 @@ package io.concord.config;
 import io.concord.client.Concord;
 import io.concord.client.ConcordBuilder;
 import io.concord.client.config.StoredConfig;
+import io.concord.settings.ClientKey;
 import io.concord.settings.ConfigVariables;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
@@ -107,6 +110,13 @@ public final class ConcordConfigSourceProvider implements ConfigSourceProvider {
     private static ConcordBuilder client(Config settings) {
         var client = Concord.builder();
         clientSettings(settings, System.getenv().keySet()).forEach(client::setting);
+        var key = ClientKey.ENDPOINTS.key();
+        Optional.ofNullable(settings.getConfigValue(key).getValue())
+                .flatMap(address -> ConfigVariables.storeOfTestInProfiles(
+                        address,
+                        StreamSupport.stream(settings.getConfigSources().spliterator(), false)
+                                .map(source -> source::getValue)))
+                .ifPresent(store -> client.setting(key, store));
         return client;
     }
 

@@ -1,8 +1,11 @@
 package io.concord.cdi.internal;
 
+import io.concord.settings.ClientKey;
 import io.concord.settings.ConfigVariables;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
@@ -25,6 +28,13 @@ final class Settings {
                     settings.put(name, value.getValue());
                 }
             }
+            var key = ClientKey.ENDPOINTS.key();
+            Optional.ofNullable(config.getConfigValue(key).getValue())
+                    .flatMap(address -> ConfigVariables.storeOfTestInProfiles(
+                            address,
+                            StreamSupport.stream(config.getConfigSources().spliterator(), false)
+                                    .map(source -> source::getValue)))
+                    .ifPresent(store -> settings.put(key, store));
         }
         return settings;
     }

@@ -5,6 +5,7 @@ import io.concord.client.ConcordBuilder;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.TokenSupplier;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -18,17 +19,20 @@ import org.springframework.util.ClassUtils;
  * by the connection details.
  *
  * @param packages packages of the application, whose classes may be in caches
+ * @param ofTest the settings of {@link StoreOfTest}, which override the properties
  */
 record ClientConnection(
         ConcordClientProperties properties,
         ConcordConnectionDetails details,
         List<String> packages,
         UnknownSettings unknown,
-        String application) {
+        String application,
+        Map<String, String> ofTest) {
     private static final String FILTER = "serial-filter";
 
     Properties settings() {
         var settings = ClientKeys.settings(properties);
+        settings.putAll(ofTest);
         if (!(details instanceof PropertiesConnectionDetails)) {
             settings.keySet().removeIf(key -> isOfConnection(key.toString()));
             put(settings, "endpoints", details.getEndpoints());

@@ -86,6 +86,7 @@ final class ConcordConfigDataLocationResolver implements ConfigDataLocationResol
                         settings.put(key, value);
                     }
                 });
+        settings.putAll(StoreOfTest.settings(binder));
         return settings;
     }
 

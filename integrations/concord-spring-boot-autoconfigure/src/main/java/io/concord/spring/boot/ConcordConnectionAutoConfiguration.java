@@ -17,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.cache.autoconfigure.JCachePropertiesCustomizer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -61,7 +62,8 @@ public final class ConcordConnectionAutoConfiguration {
                 details,
                 packages,
                 UnknownSettings.in(environment),
-                environment.resolvePlaceholders("${spring.application.name:}"));
+                environment.resolvePlaceholders("${spring.application.name:}"),
+                StoreOfTest.settings(Binder.get(environment)));
     }
 
     /** A new builder for each bean that needs one, for libraries that open a connection of their own. */
