@@ -175,6 +175,8 @@
     <!-- The serial collector needs the least time of all processors together, which several builds and tests share. Huge pages, on Linux, save page faults. -->
     <tests.memory>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.memory>
     <argLine>${tests.compiler} ${tests.memory}</argLine>
+    <!-- mvnw removes all of Concord's variables. With another launcher of Maven, tests still get no cluster and no token. -->
+    <tests.hidden-variables>CONCORD_ENDPOINTS,CONCORD_CLIENT_ENDPOINTS,CONCORD_PROFILE,CONCORD_PROFILES,CONCORD_TOKEN,CONCORD_TOKEN_FILE,CONCORD_CLIENT_TOKEN,CONCORD_CLIENT_TOKEN_FILE,CONCORD_CLIENT_TOKENFILE</tests.hidden-variables>
     <!-- Number of cases and first seed of the tests tagged "random". The profiles "long" and "soak" use more cases. -->
     <random.seed>1</random.seed>
     <simulation.seeds>40</simulation.seeds>
@@ -653,6 +655,7 @@
           <version>3.5.6</version>
           <configuration>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <excludedEnvironmentVariables>${tests.hidden-variables}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- By default the order is that of the directory on the disk, which differs between clones. -->
             <runOrder>alphabetical</runOrder>
@@ -706,6 +709,7 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
+            <excludedEnvironmentVariables>${tests.hidden-variables}</excludedEnvironmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -1080,7 +1084,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- The tests that take long, and the random tests with new seeds and many more cases. -->
+    <!-- The tests that take long, and the random tests with many more cases. .ci/long sets their seed. -->
     <profile>
       <id>long</id>
       <properties>
@@ -1094,8 +1098,6 @@
         <tck.skip>false</tck.skip>
         <tests.parallel>false</tests.parallel>
         <jacoco.skip>true</jacoco.skip>
-        <random.seed>${maven.build.timestamp}</random.seed>
-        <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
         <simulation.seeds>500</simulation.seeds>
         <property.tries>3000</property.tries>
@@ -1111,7 +1113,7 @@
         <lock.acquisitions>5000</lock.acquisitions>
       </properties>
     </profile>
-    <!-- For CI: as many long tests as fit into its time, and the random tests with new seeds. -->
+    <!-- For CI: as many long tests as fit into its time, and the random tests. .ci/slice sets their seed. -->
     <profile>
       <id>slice</id>
       <properties>
@@ -1125,8 +1127,6 @@
         <tck.skip>false</tck.skip>
         <tests.parallel>false</tests.parallel>
         <jacoco.skip>true</jacoco.skip>
-        <random.seed>${maven.build.timestamp}</random.seed>
-        <maven.build.timestamp.format>yyyyMMddHHmmss</maven.build.timestamp.format>
         <slice.minutes>8</slice.minutes>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
         <!-- Both tests check their own coverage. With fewer cases, some seeds miss it. -->
