@@ -57,9 +57,13 @@ final class CanonicalOutput extends CheckedOutput {
         this.root = root;
     }
 
-    /** @param withCollections whether collections are written by their elements; otherwise they are refused */
-    static byte[] bytesOf(Object key, AllowList allowed, boolean withCollections) throws IOException {
-        return written(key, allowed, new ObjectPool(), withCollections, null);
+    /**
+     * @param withCollections whether collections are written by their elements; otherwise they are refused
+     * @param isRegular see {@link ObjectPool}; it saves time, and does not change the bytes
+     */
+    static byte[] bytesOf(Object key, AllowList allowed, boolean withCollections, boolean isRegular)
+            throws IOException {
+        return written(key, allowed, new ObjectPool(isRegular), withCollections, null);
     }
 
     private static byte[] written(

@@ -26,11 +26,16 @@ import org.jspecify.annotations.Nullable;
  * parts; the elements of sets and maps are ordered by their text. docs/reference/client-formats.md describes the format.
  *
  * @param guarded is told the classes that are read only if the application uses them, see {@link Shapes#use}
+ * @param isRegular whether it gets only keys in which {@link KeyClasses} finds no ambiguity
  */
-record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded) {
+record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded, boolean isRegular) {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
+
+    KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded) {
+        this(serial, shapes, guarded, false);
+    }
 
     String text(Object key) {
         return text(key, 1, UnaryOperator.identity());
@@ -117,7 +122,7 @@ record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded) {
         var arguments = SimpleKeys.arguments(key);
         var serialized = arguments.stream().anyMatch(SimpleKeys::hasNoSerialForm)
                 ? null
-                : serial.canonicalWithoutCollections(key);
+                : serial.canonicalWithoutCollections(key, isRegular);
         if (serialized != null && !SimpleKeys.dependsOnTheJvm(key, serialized)) {
             return tagged(KeyTags.SERIALIZED, BASE64.encodeToString(serialized));
         }
@@ -191,7 +196,7 @@ record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded) {
             throw new CacheException("a key is or holds an array, and arrays with the same elements are not equal;"
                     + " use a List, or a String");
         }
-        return tagged(KeyTags.SERIALIZED, BASE64.encodeToString(serial.writeCanonical(value)));
+        return tagged(KeyTags.SERIALIZED, BASE64.encodeToString(serial.writeCanonical(value, isRegular)));
     }
 
     /** Normalizes the case of scheme, host and escapes, which {@link URI#equals} ignores. */

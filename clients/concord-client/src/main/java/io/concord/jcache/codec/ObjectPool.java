@@ -1,9 +1,11 @@
 package io.concord.jcache.codec;
 
+import java.io.Externalizable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,14 @@ final class ObjectPool {
     private final Map<ByteBuffer, Object> first = new HashMap<>();
     private final Map<ByteBuffer, Object> originals = new HashMap<>();
 
+    /** Null unless the key is regular. */
+    private final @Nullable Map<List<Object>, Object> byEquals;
+
+    /** @param isRegular whether the key has no cycle, and its parts have the same bytes exactly if they are equal */
+    ObjectPool(boolean isRegular) {
+        this.byEquals = isRegular ? new HashMap<>() : null;
+    }
+
     /** Writes an object on its own. */
     interface Alone {
         ByteBuffer bytesOf(Object object) throws IOException;
@@ -37,7 +47,16 @@ final class ObjectPool {
     }
 
     Object oneLike(Object object, Alone alone) throws IOException {
+        // Times are written by a stand-in without equals. Other objects without equals are parts of an object that has
+        // one.
+        if (byEquals != null && !(object instanceof Externalizable) && !isPrimitiveArray(object)) {
+            return byEquals.computeIfAbsent(List.of(object.getClass(), object), any -> object);
+        }
         return first.computeIfAbsent(bytesOf(object, alone), any -> object);
+    }
+
+    private static boolean isPrimitiveArray(Object object) {
+        return object.getClass().isArray() && !(object instanceof Object[]);
     }
 
     /** Returns the bytes that an object has on its own. */

@@ -67,9 +67,9 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
     }
 
     /** Like {@link #writeCanonical}, but returns null if the key holds a collection or has no canonical form. */
-    byte @Nullable [] canonicalWithoutCollections(Object key) {
+    byte @Nullable [] canonicalWithoutCollections(Object key, boolean isRegular) {
         try {
-            return CanonicalOutput.bytesOf(key, allowed, false);
+            return CanonicalOutput.bytesOf(key, allowed, false, isRegular);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             return null;
         }
@@ -79,9 +79,9 @@ record Serial(AllowList allowed, ClassLoader loader, SerialSettings settings, Sh
      * Returns bytes that depend only on the structure of the object: not on shared references, and not on the order of sets and
      * maps.
      */
-    byte[] writeCanonical(Object key) {
+    byte[] writeCanonical(Object key, boolean isRegular) {
         try {
-            return CanonicalOutput.bytesOf(key, allowed, true);
+            return CanonicalOutput.bytesOf(key, allowed, true, isRegular);
         } catch (IOException | RuntimeException | StackOverflowError e) {
             var refused = e instanceof StackOverflowError ? Set.<String>of() : RefusedClasses.in(key, allowed, false);
             throw unwritable("key", key, refused.isEmpty() ? message(e) : allowed.refusalOf(refused), e);
