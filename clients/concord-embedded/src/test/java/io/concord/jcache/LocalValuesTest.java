@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Reply;
 import io.concord.core.operation.Subscribe;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCaches;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.CreatedExpiryPolicy;
 import javax.cache.expiry.TouchedExpiryPolicy;
@@ -110,6 +113,35 @@ class LocalValuesTest {
                         assertThat(reader.results.get(key)).as("%s", key).isNull());
             });
         }
+    }
+
+    @Test
+    void evictions_share_the_notices_of_their_classes_and_wait_for_them() {
+        var instance = start(LOCAL).leased();
+        var notices = new CompletableFuture<Reply>();
+        instance.answers = request -> request instanceof DataOperation.Invalidate ? notices : null;
+
+        var evictions = IntStream.range(0, 20)
+                .mapToObj(id -> instance.results.evict(new Order(id, List.of())).toCompletableFuture())
+                .toList();
+        done(instance.results.evict("tea"));
+        assertThat(evictions).noneMatch(CompletableFuture::isDone);
+        notices.complete(Reply.first(new DataOutcome.Stamped(1, false, 1, true)));
+        evictions.forEach(CompletableFuture::join);
+
+        assertThat(instance.requests)
+                .filteredOn(DataOperation.Invalidate.class::isInstance)
+                .hasSize(4);
+    }
+
+    @Test
+    void a_record_is_evicted_from_a_cluster_that_is_too_old_for_notices() {
+        var writer = start(LOCAL);
+        writer.answers = request -> request instanceof DataOperation.Invalidate ? refusal("upgrade-unfinished") : null;
+
+        done(writer.results.evict(new Order(1, List.of())));
+
+        assertThat(writer.requests).anyMatch(DataOperation.Delete.class::isInstance);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.Map;
 import javax.cache.annotation.CacheKey;
 import javax.cache.annotation.CacheRemove;
 import javax.cache.annotation.CacheResult;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,33 @@ class LocalValuesTest {
                 two.select(Rules.class).get().evict(key);
                 assertThat(rules.get(key, "new")).isEqualTo("new");
             }
+        }
+    }
+
+    /** Equal in any spelling. */
+    record Isbn(String text) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Isbn isbn && text.replace("-", "").equals(isbn.text.replace("-", ""));
+        }
+
+        @Override
+        public int hashCode() {
+            return text.replace("-", "").hashCode();
+        }
+    }
+
+    @Test
+    void an_equal_key_with_other_data_evicts() {
+        var local = Map.of("concord.client.values", "local", "concord.client.timeout-millis", "60000");
+        try (var application = Applications.start(local, Rules.class)) {
+            var rules = application.select(Rules.class).get();
+            rules.get(new Isbn("978-3"), "old");
+            assertThat(rules.get(new Isbn("9783"), "new")).isEqualTo("old");
+
+            rules.evict(new Isbn("9783"));
+
+            assertThat(rules.get(new Isbn("978-3"), "new")).isEqualTo("new");
         }
     }
 

@@ -84,11 +84,14 @@ public final class Immutables {
     }
 
     private static boolean isSimple(Object object) {
-        var type = object.getClass();
+        return isSimpleClass(object.getClass());
+    }
+
+    static boolean isSimpleClass(Class<?> type) {
         return SIMPLE.contains(type)
-                || object instanceof Enum
+                || Enum.class.isAssignableFrom(type)
                 || type.getName().equals(SPRING_NULL)
-                || (type.getPackageName().equals("java.time") && !(object instanceof Throwable));
+                || (type.getPackageName().equals("java.time") && !Throwable.class.isAssignableFrom(type));
     }
 
     private boolean all(Collection<?> elements) {

@@ -55,9 +55,10 @@ public final class KeyCodec<K> {
      */
     public Key encode(K key) {
         var text = text(key);
-        requireLength(key, text);
-        if (!isSimple(text.charAt(0)) && !(key instanceof CanonicalKey)) {
-            requireSame(key, text);
+        if (isSimple(text.charAt(0)) || key instanceof CanonicalKey) {
+            requireLength(key, text);
+        } else {
+            copyOf(key, text);
         }
         return LongKeys.name(text);
     }
@@ -155,7 +156,9 @@ public final class KeyCodec<K> {
         }
     }
 
-    private void requireSame(K key, String text) {
+    /** Reads the text of a key back, and refuses the key unless the result is equal. */
+    K copyOf(K key, String text) {
+        requireLength(key, text);
         var again = readOwn(text);
         if (!key.equals(again) || !again.equals(key) || !writer.text(again).equals(text)) {
             throw new UnsupportedKeyException(
@@ -163,9 +166,10 @@ public final class KeyCodec<K> {
                             + " is not equal to itself after it was written and read; its equals must compare what is written:"
                             + " make it a record, or use a String");
         }
+        return again;
     }
 
-    K readOwn(String text) {
+    private K readOwn(String text) {
         try {
             return read(text);
         } catch (UndecodableException e) {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 public final class LocalKeys {
     private final KeyCodec<Object> codec;
     private final MethodKeys<Object> keys;
+    private final KeyWriter regular;
+    private final KeyClasses classes = new KeyClasses();
 
     /**
      * A key with its name. Two of them are equal if their keys are.
@@ -19,9 +21,11 @@ public final class LocalKeys {
      * @param key a copy if the key is mutable and can be copied
      * @param hash of the key when it was named
      * @param ambiguity why an equal key may have another name; null if it cannot
+     * @param version a hash of the classes that another release may have changed; 0 if there are none, or the key is not exact
+     * @param isIdentified whether the name reads back as an equal key
      */
     public record Named(
-            Object key, int hash, Key name, @Nullable String ambiguity) {
+            Object key, int hash, Key name, @Nullable String ambiguity, long version, boolean isIdentified) {
         public boolean isExact() {
             return ambiguity == null;
         }
@@ -44,19 +48,29 @@ public final class LocalKeys {
     LocalKeys(Serial serial) {
         this.codec = new KeyCodec<>(Object.class, serial.allowingAll());
         this.keys = codec.ofMethods();
+        this.regular = new KeyWriter(serial.allowingAll(), new Shapes(), unused -> {}, true);
     }
 
     public Named name(Object key) {
         int hash = key.hashCode();
         try {
-            if (Immutables.isKey(key)) {
-                return new Named(key, hash, LongKeys.name(codec.text(key)), null);
+            var verdict = classes.examine(key);
+            if (verdict.ambiguity() == null && !verdict.isMutable()) {
+                var text = key instanceof CanonicalKey ? codec.text(key) : regular.text(key);
+                return new Named(key, hash, LongKeys.name(text), null, verdict.version(), true);
             }
-            var name = keys.encode(key);
-            var copy = codec.readOwn(LongKeys.isDigest(name) ? codec.text(key) : name.text());
-            return new Named(copy.hashCode() == hash ? copy : key, hash, name, null);
+            var text = codec.text(key);
+            var copy = codec.copyOf(key, text);
+            return new Named(
+                    copy.hashCode() == hash ? copy : key,
+                    hash,
+                    LongKeys.name(text),
+                    verdict.ambiguity(),
+                    verdict.version(),
+                    true);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-            return new Named(key, hash, keys.namesToEvict(key).iterator().next(), String.valueOf(e.getMessage()));
+            return new Named(
+                    key, hash, keys.namesToEvict(key).iterator().next(), String.valueOf(e.getMessage()), 0, false);
         }
     }
 

@@ -7,7 +7,9 @@ import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.management.CacheActivity;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * io.concord.transport.StoreConnection#stamp}, unless they are called raw. Thread-safe; the {@link Subscriber} calls under its lock.
  */
 public final class LocalCache implements NearCacheStatistics {
-    /** The fingerprint that every change in the cache invalidates. */
+    /** The fingerprint that every change in the cache invalidates, except those of {@link #expectChange}. */
     public static final int ANY_KEY = 0;
 
     /** The fingerprint that all tagged values share. */
@@ -28,6 +30,7 @@ public final class LocalCache implements NearCacheStatistics {
 
     private static final int BUCKETS = 2_048;
     private static final int EXPIRIES_PER_TICK_MAX = 4_096;
+    private static final int OWN_CHANGES_MAX = 1_024;
     private static final long NO_LEASE = Long.MIN_VALUE;
 
     final LongAdder hits = new LongAdder();
@@ -38,6 +41,11 @@ public final class LocalCache implements NearCacheStatistics {
 
     /** The newest invalidation of the fingerprints in each bucket. A collision only refuses a load that was right. */
     private final AtomicLongArray invalidated = new AtomicLongArray(BUCKETS);
+
+    private final Map<String, KeyVersions> versionsByPrefix = new ConcurrentHashMap<>();
+
+    /** The hash codes of the inexact keys that this instance is changing, by the fingerprints of their names. */
+    private final Map<Integer, Integer> ownChanges = new ConcurrentHashMap<>();
 
     private volatile long allInvalidated;
     private volatile long stamp;
@@ -53,6 +61,19 @@ public final class LocalCache implements NearCacheStatistics {
 
     Namespace namespace() {
         return namespace;
+    }
+
+    /** Call this before the first load with the prefix begins. */
+    KeyVersions versions(String prefix) {
+        return versionsByPrefix.computeIfAbsent(prefix, KeyVersions::new);
+    }
+
+    /** Lets the next invalidation of this name spare the inexact keys that cannot be equal. Otherwise a put would remove the one before. */
+    void expectChange(Key name, int hash) {
+        if (ownChanges.size() >= OWN_CHANGES_MAX) {
+            ownChanges.clear();
+        }
+        ownChanges.put(name.fingerprint(), hash);
     }
 
     /** Returns whether all changes that have returned to their writers are applied. Check this before {@link #find}. */
@@ -143,12 +164,33 @@ public final class LocalCache implements NearCacheStatistics {
         values.limitAge(TimeUnit.MILLISECONDS.toNanos(own.maxAgeMillis()));
         long newest = 0;
         for (var slot : own.slots()) {
-            invalidate(slot.fingerprint(), slot.stamp(), convert);
-            newest = Math.max(newest, slot.stamp());
+            if (slot.stamp() > rawSeen && applySlot(slot, convert)) {
+                newest = Math.max(newest, slot.stamp());
+            }
         }
         invalidate(ANY_KEY, newest, convert);
+        if (all > rawSeen) {
+            ownChanges.clear();
+        }
         applyTags(answer.tags(), convert);
         rawSeen = answer.stamp();
+    }
+
+    /** Returns whether the slot may stand for any inexact key. */
+    private boolean applySlot(Invalidated.Slot slot, LongUnaryOperator convert) {
+        invalidate(slot.fingerprint(), slot.stamp(), convert);
+        var hash = ownChanges.remove(slot.fingerprint());
+        if (hash != null) {
+            invalidate(hash, slot.stamp(), convert);
+        }
+        boolean isNotice = false;
+        for (var versions : versionsByPrefix.values()) {
+            isNotice |= versions.isNotice(slot.fingerprint());
+            if (versions.isForeign(slot.fingerprint())) {
+                invalidate(versions.fingerprint(), slot.stamp(), convert);
+            }
+        }
+        return hash == null && !isNotice;
     }
 
     /** A client without a subscription may have missed a maximum age that is lifted by now. So its older values must go. */

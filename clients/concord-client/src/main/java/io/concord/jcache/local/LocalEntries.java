@@ -13,12 +13,14 @@ import io.concord.jcache.result.Scope;
 import io.concord.jcache.setup.CacheSetup;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ public final class LocalEntries implements ResultStore {
     final Subscription subscription;
     final LocalCache cache;
     final AtomicLong changes = new AtomicLong();
+    final KeyVersions versions;
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final LocalKeys keys;
@@ -41,6 +44,7 @@ public final class LocalEntries implements ResultStore {
         this.shared = shared;
         this.subscription = subscription;
         this.cache = subscription.cache();
+        this.versions = cache.versions(shared.prefix());
         this.connection = subscription.connection();
         this.statistics = shared.background().wiring().statistics();
         this.keys = shared.background().wiring().store().keys().ofLocalValues();
@@ -105,6 +109,7 @@ public final class LocalEntries implements ResultStore {
         if (named.ambiguity() != null) {
             subscription.warnOnce("drops the values of some keys at each eviction of any key", named.ambiguity());
         }
+        versions.noticesOf(named);
         return new LocalSlot(this, state, key, named, caller);
     }
 
@@ -156,15 +161,23 @@ public final class LocalEntries implements ResultStore {
         return time.isEmpty() ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(time.get());
     }
 
-    /** Other clients may evict an inexact key under a name that this one cannot know. */
-    private static int[] fingerprints(LocalKeys.Named key, Tags tags) {
-        int own = key.isExact() ? key.name().fingerprint() : LocalCache.ANY_KEY;
-        if (tags.isEmpty()) {
-            return new int[] {own};
+    /** Other clients may evict an inexact key under a name that this one cannot know. {@link LocalSearch} relies on the order. */
+    int[] fingerprints(LocalKeys.Named key, Tags tags) {
+        int name = key.name().fingerprint();
+        if (tags.isEmpty() && key.isExact()) {
+            return key.version() == 0 ? new int[] {name} : new int[] {name, versions.fingerprint()};
         }
-        var all = IntStream.builder().add(own).add(LocalCache.ANY_TAG);
-        tags.forEach(tag -> all.add(tag.fingerprint()));
-        return all.build().toArray();
+        var all = IntStream.builder().add(key.isExact() ? name : LocalCache.ANY_KEY);
+        if (!tags.isEmpty()) {
+            all.add(LocalCache.ANY_TAG);
+            tags.forEach(tag -> all.add(tag.fingerprint()));
+        }
+        if (!key.isExact()) {
+            all.add(name).add(key.hash());
+        } else if (key.version() != 0) {
+            all.add(versions.fingerprint());
+        }
+        return all.build().distinct().toArray();
     }
 
     @Override
@@ -172,12 +185,41 @@ public final class LocalEntries implements ResultStore {
         changes.incrementAndGet();
         if (scope instanceof Scope.One one) {
             cache.drop(one.name().fingerprint());
-            cache.drop(LocalCache.ANY_KEY);
+            forgetEqual(one.local());
         } else if (scope instanceof Scope.Tagged tagged) {
             cache.drop(new Tag(tagged.tag()).fingerprint());
         } else {
             cache.dropAll();
         }
+    }
+
+    private void forgetEqual(LocalKeys.@Nullable Named key) {
+        if (key == null || key.isExact()) {
+            cache.drop(LocalCache.ANY_KEY);
+        } else {
+            cache.drop(key.isIdentified() ? key.hash() : LocalCache.ANY_KEY);
+            cache.drop(versions.fingerprint());
+        }
+    }
+
+    /** Starts a write that invalidates the key's name, in one request with the key's notices. */
+    <T> CompletionStage<T> change(LocalKeys.Named key, boolean noticesFirst, Supplier<CompletionStage<T>> write) {
+        var notices = versions.noticesOf(key);
+        if (notices.isEmpty()) {
+            return write.get();
+        }
+        if (!key.isExact() && key.isIdentified()) {
+            cache.expectChange(key.name(), key.hash());
+        }
+        return connection.together(() -> noticesFirst
+                ? send(notices).thenCombine(write.get(), (sent, result) -> result)
+                : write.get().thenCombine(send(notices), (result, sent) -> result));
+    }
+
+    private CompletionStage<?> send(List<Key> notices) {
+        return CompletableFuture.allOf(notices.stream()
+                .map(notice -> subscription.notice(notice).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
@@ -232,6 +274,9 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public CompletionStage<?> discard(Scope scope) {
-        return shared.discard(scope);
+        var key = scope instanceof Scope.One one ? one.local() : null;
+        return key == null
+                ? shared.discard(scope)
+                : change(key, false, () -> shared.discard(scope).thenApply(done -> true));
     }
 }

@@ -12,6 +12,7 @@ import io.concord.jcache.result.ResultStore.LoadOwner;
 import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
 import io.concord.jcache.result.Scope;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,7 +24,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         implements Slot {
     @Override
     public Scope scope() {
-        return new Scope.One(named.name());
+        return new Scope.One(named.name(), named);
     }
 
     @Override
@@ -63,8 +64,8 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     @Override
     public boolean isInvalidatedSince(long stamp) {
-        return entries.cache.isInvalidatedSince(
-                named.isExact() ? named.name().fingerprint() : LocalCache.ANY_KEY, stamp);
+        return Arrays.stream(entries.fingerprints(named, Tags.NONE))
+                .anyMatch(fingerprint -> entries.cache.isInvalidatedSince(fingerprint, stamp));
     }
 
     @Override
@@ -108,8 +109,8 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     public CompletionStage<Confirmation> put(Object value, Set<String> tags) {
         var all = Tags.of(tags);
         long changes = entries.changes.get();
-        return entries.subscription
-                .invalidate(named.name(), Tags.NONE, 0)
+        // The notices go first, so that a confirmation can have the very next stamp.
+        return entries.change(named, true, () -> entries.subscription.invalidate(named.name(), Tags.NONE, 0))
                 .<Confirmation>thenApply(evicted -> {
                     keep(value, all, evicted);
                     var since = new AtomicLong(evicted.stamp());
@@ -129,13 +130,23 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     /** Evicts the key everywhere. If that was its first change since the stamp, keeps the value and advances the stamp. */
     private CompletionStage<Boolean> replaceIfUnchanged(Object value, Tags tags, AtomicLong since) {
         long before = since.get();
-        return entries.subscription.invalidate(named.name(), tags, before).thenApply(evicted -> {
-            if (!evicted.unchanged() || (!named.isExact() && evicted.stamp() != before + 1)) {
-                return false;
-            }
-            since.set(evicted.stamp());
-            return keep(value, tags, evicted);
-        });
+        return entries.change(named, false, () -> entries.subscription.invalidate(named.name(), tags, before))
+                .thenApply(evicted -> {
+                    if (!evicted.unchanged()
+                            || (evicted.stamp() != before + 1 && mayHaveOtherName(before, evicted.stamp()))) {
+                        return false;
+                    }
+                    since.set(evicted.stamp());
+                    return keep(value, tags, evicted);
+                });
+    }
+
+    /** Returns whether the key may have changed between two stamps under another name. The cluster checks only this one. */
+    private boolean mayHaveOtherName(long from, long to) {
+        return !named.isExact()
+                || (named.version() != 0
+                        && (entries.cache.stamp() < to
+                                || entries.cache.isInvalidatedSince(entries.versions.fingerprint(), from)));
     }
 
     /** Stores a loaded value instead of an older one, unless the key was invalidated after the stamp. */
@@ -158,6 +169,6 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     @Override
     public CompletionStage<Boolean> remove() {
-        return entries.shared.slot(key, named.name(), caller, null).remove();
+        return entries.change(named, false, entries.shared.slot(key, named.name(), caller, null)::remove);
     }
 }

@@ -9,6 +9,7 @@ import io.concord.core.operation.DataOutcome.Stamped;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.operation.NamespaceOpening;
 import io.concord.transport.StoreConnection;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,8 @@ public final class Subscription implements AutoCloseable {
     private final LocalCache cache;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final AtomicReference<CompletableFuture<Boolean>> joining = new AtomicReference<>(DONE);
+    private final Map<Key, CompletableFuture<Boolean>> unsentNotices = new ConcurrentHashMap<>();
+    private final Map<Key, CompletableFuture<Boolean>> lastNotices = new ConcurrentHashMap<>();
     private volatile long retryAtNanos;
     private volatile boolean tooOld;
 
@@ -136,6 +139,29 @@ public final class Subscription implements AutoCloseable {
                         noteIfTooOld(failure);
                     }
                 });
+    }
+
+    /** Invalidates a notice of {@link KeyVersions}. While a request for it is under way, all callers share the next one. */
+    CompletionStage<Boolean> notice(Key name) {
+        var next = new CompletableFuture<Boolean>();
+        var unsent = unsentNotices.putIfAbsent(name, next);
+        if (unsent != null) {
+            return unsent;
+        }
+        var before = lastNotices.put(name, next);
+        (before == null || before.isDone() ? DONE : before)
+                .whenComplete((done, failure) -> unsentNotices.remove(name))
+                .thenCompose(done -> sendNotice(name))
+                .handle((done, failure) -> failure == null ? next.complete(true) : next.completeExceptionally(failure));
+        return next;
+    }
+
+    /** Like an eviction, it succeeds in a full store, and in one that is too old. */
+    private CompletionStage<Boolean> sendNotice(Key name) {
+        var request = new DataOperation.Invalidate(new EntryName(cache.namespace(), name), Tags.NONE, 0);
+        return opening.whenOpen(() -> connection.write(request).thenApply(reply -> true), true)
+                .exceptionallyCompose(
+                        failure -> noteIfTooOld(failure) ? DONE : CompletableFuture.failedFuture(failure));
     }
 
     void warnOnce(String fact, String reason) {

@@ -146,8 +146,12 @@ public final class NamespaceOpening implements AutoCloseable {
         return whenOpen(request, null);
     }
 
-    /** @param ifEmpty the answer of a cache that reopens itself while a full store has no room for its namespace; null to fail */
-    <R> CompletionStage<R> whenOpen(Supplier<CompletionStage<R>> request, @Nullable R ifEmpty) {
+    /**
+     * Sends a request that can do without the namespace.
+     *
+     * @param ifEmpty the answer of a cache that reopens itself while a full store has no room for its namespace; null to fail
+     */
+    public <R> CompletionStage<R> whenOpen(Supplier<CompletionStage<R>> request, @Nullable R ifEmpty) {
         int forgotten = forgottenClusters.get();
         var answer = open ? request.get() : inTurn(request);
         return opening.retryingAfter(answer).exceptionallyCompose(thrown -> {

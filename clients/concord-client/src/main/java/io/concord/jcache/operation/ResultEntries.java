@@ -54,6 +54,10 @@ public final class ResultEntries implements ResultStore {
         return wiring.loader().onMiss() && wiring.loader().isConfigured();
     }
 
+    public String prefix() {
+        return prefix;
+    }
+
     public Object stored(Object key) {
         return prefix.isEmpty() ? key : List.of(prefix, key);
     }

@@ -72,7 +72,7 @@ final class SharedLoads {
 
     /** Keeps the loads under way from storing their values, and later calls from joining them. */
     void overtake(Scope scope) {
-        for (var entry : scope instanceof Scope.One ? Set.of(scope) : underWay.keySet()) {
+        for (var entry : scope instanceof Scope.One one ? identities(one) : underWay.keySet()) {
             var load = underWay.remove(entry);
             if (load != null) {
                 synchronized (load) {
@@ -80,6 +80,11 @@ final class SharedLoads {
                 }
             }
         }
+    }
+
+    private static Set<Object> identities(Scope.One scope) {
+        var local = scope.local();
+        return local == null ? Set.of(scope) : Set.of(scope, local);
     }
 
     /** One call of a cached method. Its steps run one after the other. */
