@@ -1,0 +1,124 @@
+package io.concord.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.jcache.api.Values;
+import io.concord.spring.CacheSettings;
+import io.concord.spring.ConcordCacheManager;
+import java.io.IOException;
+import java.io.Serializable;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.cache.interceptor.SimpleKey;
+
+/** A rolling deployment of an application with local values: one JVM has the client of the last release. */
+@Tag("long")
+@OnEmbeddedHost
+class LocalKeysUpgradeIT {
+    @Test
+    void old_and_new_clients_evict_each_others_keys(Host host) throws IOException {
+        try (var old = start(host, ServerRelease.lastClientClassPath());
+                var current = start(host, OtherJvm.CLASS_PATH)) {
+            for (int key = 0; key < Shop.KEYS.size(); key++) {
+                for (var change : List.of("evict ", "put ")) {
+                    assertReaches(old, change + key, current, key);
+                    assertReaches(current, change + key, old, key);
+                }
+            }
+            int isbn = Shop.KEYS.indexOf(new Isbn("9783"));
+            assertReaches(old, "evict " + (isbn + 1), current, isbn);
+        }
+    }
+
+    private static void assertReaches(OtherJvm writer, String change, OtherJvm reader, int key) throws IOException {
+        reader.execute("load " + key);
+        assertThat(reader.execute("has " + key)).as("before %s", change).isEqualTo("true");
+
+        writer.execute(change);
+
+        assertThat(reader.execute("has " + key)).as("after %s", change).isEqualTo("false");
+    }
+
+    private static OtherJvm start(Host host, String classPath) throws IOException {
+        return OtherJvm.start(
+                OtherJvm.command(classPath, Shop.class),
+                Map.of(
+                        "CONCORD_ENDPOINTS",
+                        host.endpoint("n1").toString(),
+                        "CONCORD_TOKEN",
+                        host.token(TokenGroup.WRITER)));
+    }
+
+    enum Color {
+        RED
+    }
+
+    record Shirt(long id, Color color) implements Serializable {}
+
+    static final class Isbn implements Serializable {
+        private static final long serialVersionUID = 1;
+        private final String text;
+
+        Isbn(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Isbn isbn && text.replace("-", "").equals(isbn.text.replace("-", ""));
+        }
+
+        @Override
+        public int hashCode() {
+            return text.replace("-", "").hashCode();
+        }
+    }
+
+    /** The application. A command is a verb and the index of a key. */
+    static final class Shop {
+        static final List<Object> KEYS = List.of(
+                7L,
+                "tea",
+                new UUID(1, 2),
+                Color.RED,
+                new Shirt(7, Color.RED),
+                new SimpleKey(700L, 700L, "de", LocalDate.of(2026, 1, 1), LocalDate.of(2026, 1, 1)),
+                new SimpleKey(new Shirt(7, Color.RED), new Shirt(7, Color.RED), Color.RED),
+                new ArrayList<>(List.of(1, Map.of("a", 1, "b", 2))),
+                new SimpleKey("de", new Isbn("9783")),
+                new Isbn("9783"),
+                new Isbn("978-3"));
+
+        private Shop() {}
+
+        public static void main(String[] arguments) throws IOException {
+            var properties = new Properties();
+            // An eviction that times out is sent later, without an exception.
+            properties.setProperty("concord.client.timeout-millis", "60000");
+            var manager = ConcordCacheManager.builder(null, properties)
+                    .cacheDefaults(CacheSettings.DEFAULTS.withValues(Values.LOCAL))
+                    .build();
+            var cache = Objects.requireNonNull(manager.getCache("local-keys"));
+            OtherJvm.answer(line -> {
+                var words = line.split(" ", -1);
+                var key = KEYS.get(Integer.parseInt(words[1]));
+                switch (words[0]) {
+                    case "load" -> cache.get(key, () -> "loaded");
+                    case "evict" -> cache.evict(key);
+                    case "put" -> cache.put(key, "put");
+                    default -> {}
+                }
+                return String.valueOf(cache.get(key) != null);
+            });
+        }
+    }
+}
