@@ -54,7 +54,7 @@ public final class DeepCopy {
     }
 
     private static boolean isImmutable(@Nullable Object value, int depth) {
-        if (value == null || Immutables.isSimple(value)) {
+        if (value == null || Immutables.isSimpleClass(value.getClass())) {
             return true;
         }
         var fields = FIELDS.get(value.getClass());

@@ -83,12 +83,15 @@ public final class Immutables {
         return isKey && type.getName().equals(SimpleKeys.CLASS) && all(SimpleKeys.arguments(object));
     }
 
-    static boolean isSimple(Object object) {
-        var type = object.getClass();
+    private static boolean isSimple(Object object) {
+        return isSimpleClass(object.getClass());
+    }
+
+    static boolean isSimpleClass(Class<?> type) {
         return SIMPLE.contains(type)
-                || object instanceof Enum
+                || Enum.class.isAssignableFrom(type)
                 || type.getName().equals(SPRING_NULL)
-                || (type.getPackageName().equals("java.time") && !(object instanceof Throwable));
+                || (type.getPackageName().equals("java.time") && !Throwable.class.isAssignableFrom(type));
     }
 
     private boolean all(Collection<?> elements) {
