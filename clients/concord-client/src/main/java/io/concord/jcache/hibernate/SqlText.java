@@ -41,7 +41,10 @@ record SqlText(Set<String> names, Set<String> targets, boolean isWrite, boolean 
         var targets = new HashSet<String>();
         for (int i = 0; i < words.size() - 1; i++) {
             if (isVerb(words, i)) {
-                int next = FILLERS.contains(words.get(i + 1)) ? Math.min(i + 2, words.size() - 1) : i + 1;
+                int next = i + 1;
+                while (next < words.size() - 1 && FILLERS.contains(words.get(next))) {
+                    next++;
+                }
                 targets.add(simpleName(words.get(next)));
             }
         }
