@@ -66,6 +66,8 @@ public final class Application implements AutoCloseable {
         return Map.of(
                 "hibernate.cache.use_second_level_cache", "true",
                 "hibernate.cache.use_query_cache", "true",
+                // By default, a query result has only the ids of entities that are cached themselves.
+                "hibernate.cache.query_cache_layout", model.name().hashCode() % 2 == 0 ? "FULL" : "AUTO",
                 "hibernate.cache.region.factory_class", "jcache",
                 "hibernate.cache.region_prefix", name,
                 "hibernate.javax.cache.missing_cache_strategy", "create",

@@ -16,6 +16,7 @@ final class Run {
 
     private final Application application;
     private final Random random;
+    private int transactions;
 
     Run(Application application, long seed) {
         this.application = application;
@@ -27,6 +28,9 @@ final class Run {
     void next() {
         log.clear();
         lastFailure = "";
+        if (transactions++ % 8 == 0) {
+            transaction(Steps::changeWithoutSaving);
+        }
         switch (random.nextInt(12)) {
             case 0, 1 -> transaction(this::changeAfterAnother);
             case 2 -> changeDetached();

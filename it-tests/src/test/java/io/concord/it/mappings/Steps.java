@@ -16,12 +16,31 @@ record Steps(Application application, Session session, Random random, List<Strin
 
     /** Reads an entity in one of several ways. */
     @Nullable Object load(Class<?> type, int id) {
-        return random.nextBoolean()
-                ? session.find(type, id)
-                : session.createSelectionQuery("from " + type.getSimpleName() + " where id = :id", type)
-                        .setParameter("id", id)
-                        .setCacheable(true)
-                        .uniqueResult();
+        return random.nextBoolean() ? session.find(type, id) : query(type, id);
+    }
+
+    private @Nullable Object query(Class<?> type, int id) {
+        return session.createSelectionQuery("from " + type.getSimpleName() + " where id = :id", type)
+                .setParameter("id", id)
+                .setCacheable(true)
+                .uniqueResult();
+    }
+
+    /** Changes entities from cached queries in memory, and forgets them. No statement invalidates those queries. */
+    void changeWithoutSaving() {
+        log.add("  change all in place, without saving");
+        for (var name : Model.ENTITIES) {
+            var type = typeNamed(name);
+            for (int id = firstId(type); id < firstId(type) + IDS; id++) {
+                var entity = query(type, id);
+                if (entity != null) {
+                    Fields.changeInPlace(Fields.get(entity, "content"), 1 + random.nextInt(9));
+                }
+                session.clear();
+                log.add("  " + name + id + " is " + Fields.describe(query(type, id)));
+                session.clear();
+            }
+        }
     }
 
     /** Reads every row through each kind of region. */
