@@ -80,7 +80,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     }
 
     @Nullable Object localHit(Object key) {
-        return skipsCopies() ? null : local.read(entries.stored(key), settled, checkedType);
+        return skipsCopies() || state.hasPrivateState() ? null : local.read(entries.stored(key), settled, checkedType);
     }
 
     private boolean skipsCopies() {
@@ -224,6 +224,21 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     }
 
     @Override
+    public long stampAt(long nanos) {
+        return entries.stampAt(nanos);
+    }
+
+    @Override
+    public CompletionStage<?> refreshStamp() {
+        return policy.isOffline()
+                ? CompletableFuture.completedFuture(false)
+                : entries.whenOpen()
+                        .thenCompose(open -> entries.stamps().fetch())
+                        .handle((done, failure) -> failure == null
+                                || policy.isMiss(Objects.requireNonNullElse(failure.getCause(), failure)));
+    }
+
+    @Override
     public CompletionStage<?> fill(Object key, Object value, long stamp) {
         return write(key, slot -> state.fill(slot, value, stamp)).exceptionally(failure -> {
             entries.notStored(failure);
@@ -240,6 +255,11 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags) {
         return change(key, slot -> state.put(slot, value, tags));
+    }
+
+    @Override
+    public CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
+        return change(key, slot -> state.put(slot, value, tags, stamp));
     }
 
     @Override
@@ -295,6 +315,11 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     @Override
     public CompletionStage<?> beforeTagEviction() {
         return state.beforeTagEviction();
+    }
+
+    @Override
+    public void repeatTagEviction(String tag) {
+        state.repeatTagEviction(tag);
     }
 
     @Override

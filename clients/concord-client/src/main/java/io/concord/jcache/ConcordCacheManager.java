@@ -18,7 +18,6 @@ import io.concord.jcache.near.NearCache;
 import io.concord.jcache.operation.BulkRemovals;
 import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.result.EvictionRetries;
-import io.concord.jcache.result.GroupedChanges;
 import io.concord.jcache.setup.SetupResolver;
 import io.concord.spi.EmbeddedLink;
 import java.lang.ref.WeakReference;
@@ -194,18 +193,6 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
 
     @Override
     public CompletionStage<Long> evictTagAsync(String tag) {
-        return GroupedChanges.evictTag(tag, () -> deleteTagged(tag));
-    }
-
-    /** Until local values are dropped, a shared entry can be built from them again. A second eviction removes it. */
-    private CompletionStage<Long> deleteTagged(String tag) {
-        var first = deleteTaggedOnce(tag);
-        return subscriber.hasCaches()
-                ? first.thenCompose(count -> deleteTaggedOnce(tag).thenApply(rebuilt -> count))
-                : first;
-    }
-
-    private CompletionStage<Long> deleteTaggedOnce(String tag) {
         requireOpen();
         return removals()
                 .evict(new Tag(tag))
@@ -231,6 +218,11 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
                 .<Void>thenApply(reply -> null)
                 .exceptionallyCompose(ConcordCacheManager::unlessForbidden)
                 .thenRunAsync(() -> {}, threads.steps());
+    }
+
+    @Override
+    public CompletionStage<?> prepareForTransactions() {
+        return subscriber.stamps().fetch().handle((done, failure) -> true);
     }
 
     @Override

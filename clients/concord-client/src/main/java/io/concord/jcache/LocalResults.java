@@ -51,8 +51,13 @@ final class LocalResults extends ClusteredResults {
     }
 
     @Override
+    public CompletionStage<?> refreshStamp() {
+        return isLocal() ? whenReady() : super.refreshStamp();
+    }
+
+    @Override
     public @Nullable Object get(Object key) {
-        var value = values.readFromMemory(key, state, ABSENT);
+        var value = state.hasPrivateState() ? null : values.readFromMemory(key, state, ABSENT);
         if (value == ABSENT) {
             statistics.localMiss();
             return null;
@@ -62,7 +67,7 @@ final class LocalResults extends ClusteredResults {
 
     @Override
     @Nullable Object localHit(Object key) {
-        return isLocal() ? values.readFromMemory(key, state, null) : super.localHit(key);
+        return isLocal() && !state.hasPrivateState() ? values.readFromMemory(key, state, null) : super.localHit(key);
     }
 
     @Override

@@ -28,7 +28,7 @@ final class ResultsFactory {
     }
 
     CachedResults make(ClusteredCache<Object, Object> cache, Call<Object, Object> background, ResultPolicy policy) {
-        var entries = new ResultEntries(cache, background, policy.keyPrefix());
+        var entries = new ResultEntries(cache, background, policy.keyPrefix(), manager.subscriber.stamps());
         var settings = cache.open().settings();
         var mode = settings.mode(policy);
         if (mode.isLocal() && !entries.hasLoaderOrWriter()) {

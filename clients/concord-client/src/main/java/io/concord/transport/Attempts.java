@@ -75,6 +75,7 @@ final class Attempts {
         askedForTime |= !(answer instanceof Answer.NotServed);
         var verdicts = verdicts(batch, answer, tokenRenewed);
         for (int i = 0; i < operations.size(); i++) {
+            operations.get(i).noteVerdict(verdicts.get(i), batch);
             operations.get(i).end(verdicts.get(i));
         }
         if (verdicts.stream().noneMatch(Attempts::isTrouble)) {
@@ -144,7 +145,8 @@ final class Attempts {
         for (int i = 0; i < replies.size(); i++) {
             var verdict = Verdicts.reply(operations.get(i), replies.get(i), endpoint.uri());
             verdicts.add(verdict);
-            hasFourthLevel |= replies.get(i).outcome() instanceof DataOutcome.Stamped;
+            hasFourthLevel |=
+                    operations.get(i).needsFourthLevel() && replies.get(i).outcome() instanceof DataOutcome;
             if (verdict instanceof Verdict.Recalling) {
                 metRecall = true;
             } else if (isTrouble(verdict)) {

@@ -49,6 +49,11 @@ final class Batch {
         return operations.add(pending);
     }
 
+    /** An empty batch has room for as many as will ever fit. */
+    boolean hasRoomFor(int count) {
+        return operations.isEmpty() || operations.size() + count <= operationsMax;
+    }
+
     /** Records that operations come from this lane. */
     void from(OperationQueue.Lane lane) {
         lanes.add(lane);

@@ -61,6 +61,9 @@ public final class HttpStoreConnection implements StoreConnection {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable List<PendingOperation>> heldBack = new ThreadLocal<>();
 
+    @SuppressWarnings("ThreadLocalUsage") // Like the field above.
+    private final ThreadLocal<AtomicWrites> atomic = new ThreadLocal<>();
+
     private volatile boolean closed;
     private volatile @Nullable ClientInstance instance;
 
@@ -181,6 +184,27 @@ public final class HttpStoreConnection implements StoreConnection {
             heldBack.remove();
             dispatcher.submit(operations.toArray(PendingOperation[]::new));
         }
+    }
+
+    @Override
+    public CompletionStage<Boolean> atomically(Runnable step) {
+        var before = heldBack.get();
+        var writes = new AtomicWrites();
+        heldBack.set(writes.operations);
+        atomic.set(writes);
+        try {
+            step.run();
+        } finally {
+            heldBack.set(before);
+            atomic.remove();
+            dispatcher.submit(writes.close());
+        }
+        return writes.wereOneCommit();
+    }
+
+    @Override
+    public @Nullable Object atomicStep() {
+        return atomic.get();
     }
 
     @Override

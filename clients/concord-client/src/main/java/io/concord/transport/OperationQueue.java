@@ -10,8 +10,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of a connection from their submission until they are done, within the configured limits. Decides which of them
@@ -90,13 +92,17 @@ final class OperationQueue {
         pending.submitted(++added, nowNanos, settings.timeout().toNanos());
         open.add(pending);
         bytes += size;
-        var namespace = pending.target().namespace();
-        var barrier = barriers.computeIfAbsent(namespace == null ? pending : namespace, Barrier::new);
+        var barrier = barriers.computeIfAbsent(keyOf(pending, pending.target().namespace()), Barrier::new);
         barrier.waiting.add(pending);
         if (barrier.waiting.size() == 1) {
             admit(barrier);
         }
         return Optional.empty();
+    }
+
+    /** Atomic writes have a barrier and a lane of their own. So has an operation without the part. */
+    private static Object keyOf(PendingOperation pending, @Nullable Object part) {
+        return pending.companions() != null ? pending.companions() : Objects.requireNonNullElse(part, pending);
     }
 
     private static Failure full(PendingOperation pending, String reached, ClientKey bound) {
@@ -198,13 +204,11 @@ final class OperationQueue {
     }
 
     private static boolean runsAlone(PendingOperation pending) {
-        return pending.isWrite() && pending.target().entry() == null;
+        return pending.isWrite() && pending.target().entry() == null && pending.companions() == null;
     }
 
-    /** An operation that is not on a single entry has a lane of its own. */
     private void enterLane(PendingOperation pending, Barrier barrier) {
-        var entry = pending.target().entry();
-        lanes.computeIfAbsent(entry == null ? pending : entry, key -> {
+        lanes.computeIfAbsent(keyOf(pending, pending.target().entry()), key -> {
                     var lane = new Lane(key, barrier);
                     ready.add(lane);
                     return lane;
@@ -245,12 +249,16 @@ final class OperationQueue {
      */
     private static boolean take(Lane lane, Batch batch) {
         int before = batch.operations().size();
+        boolean isAtomic = lane.key instanceof AtomicWrites;
+        if (isAtomic && !batch.hasRoomFor(lane.operations.size())) {
+            return false;
+        }
         var writesOver = false;
         for (var pending : lane.operations) {
             if ((writesOver && pending.isWrite()) || !batch.add(pending)) {
                 break;
             }
-            writesOver |= !pending.isWrite() || pending.isReturning();
+            writesOver |= !isAtomic && (!pending.isWrite() || pending.isReturning());
         }
         if (batch.operations().size() == before) {
             return false;

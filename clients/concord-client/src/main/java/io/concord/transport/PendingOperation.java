@@ -36,6 +36,8 @@ final class PendingOperation {
     private boolean tokenRenewed;
     private @Nullable LocalRefusals refusals;
     private @Nullable Verdict result;
+    private @Nullable AtomicWrites companions;
+    private volatile @Nullable Batch appliedBy;
 
     private PendingOperation(BatchOperation operation) {
         this.operation = operation;
@@ -66,6 +68,29 @@ final class PendingOperation {
         caller = Thread.currentThread().getId();
         submittedNanos = nowNanos;
         leftNanos = Math.min(leftNanos, timeoutNanos);
+    }
+
+    /** Must be called before the operation is submitted. */
+    void joinLaneOf(AtomicWrites writes) {
+        companions = writes;
+    }
+
+    @Nullable AtomicWrites companions() {
+        return companions;
+    }
+
+    /** Records the first request that has certainly carried out the operation. */
+    void noteVerdict(Verdict verdict, Batch batch) {
+        if (companions != null
+                && appliedBy == null
+                && (verdict instanceof Verdict.Completed
+                        || (verdict instanceof Verdict.Recalling recalling && recalling.carriedOut()))) {
+            appliedBy = batch;
+        }
+    }
+
+    @Nullable Batch appliedBy() {
+        return appliedBy;
     }
 
     /** Records the cluster that the revisions in the operation come from. */

@@ -9,9 +9,11 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.spi.EmbeddedLink;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to a cluster, shared by the caches of a manager. Thread-safe. No method waits for the cluster. Operations on one
@@ -77,6 +79,20 @@ public interface StoreConnection extends AutoCloseable {
     /** Runs a step, and only then sends its operations, in as few batches as possible. The step must not wait for them. */
     default <T> T together(Supplier<T> step) {
         return step.get();
+    }
+
+    /**
+     * Like {@link #together}, but the writes go in one request, whatever else is under way for their entries. Completes when they have
+     * ended, with whether the cluster has applied them at one instant.
+     */
+    default CompletionStage<Boolean> atomically(Runnable step) {
+        step.run();
+        return CompletableFuture.completedFuture(false);
+    }
+
+    /** Returns an object that stands for the step of {@link #atomically} that runs on this thread; null if there is none. */
+    default @Nullable Object atomicStep() {
+        return null;
     }
 
     /** Returns the id of the present cluster, as far as it is known. */

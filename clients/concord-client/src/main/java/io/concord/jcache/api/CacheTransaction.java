@@ -1,15 +1,25 @@
 package io.concord.jcache.api;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The work that caches do when a transaction of the application ends. A timeout may end it on another thread. */
+/**
+ * The changes that one call or transaction of the application makes to caches, for adapters of frameworks. They reach the cluster
+ * together: {@link #beforeCommit} and {@link #end} send one batch each. Thread-safe, because a timeout may end it on another thread.
+ */
 public final class CacheTransaction {
+    private static final ThreadLocal<@Nullable Writing> WRITING = new ThreadLocal<>();
+    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
+
     /** Keeps a large transaction from filling the queue of the connection. */
     private static final int WINDOW = 256;
 
@@ -21,7 +31,174 @@ public final class CacheTransaction {
         UNKNOWN
     }
 
+    /** The client's record of the changes. Not for adapters. */
+    public interface Changes {
+        void beforeCommit();
+
+        CompletionStage<?> settle();
+
+        /** Sends the last batch, and leaves the changes to the outer transaction, if there is one. */
+        CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer);
+
+        void copyTo(CacheTransaction other);
+
+        int size();
+    }
+
+    /** A {@link #write} that runs on this thread. Not for adapters. */
+    public static final class Writing {
+        private final CacheTransaction transaction;
+        private final boolean mayDefer;
+        private final boolean isAtEnd;
+        private boolean isDeferred;
+
+        private Writing(CacheTransaction transaction, boolean mayDefer, boolean isAtEnd) {
+            this.transaction = transaction;
+            this.mayDefer = mayDefer;
+            this.isAtEnd = isAtEnd;
+        }
+
+        public static @Nullable Writing current() {
+            return WRITING.get();
+        }
+
+        public CacheTransaction transaction() {
+            return transaction;
+        }
+
+        /** Returns whether the change may wait for the next batch. If so, its stage must complete with that batch. */
+        public boolean defer() {
+            isDeferred = mayDefer;
+            return mayDefer;
+        }
+
+        /** Returns whether the work of {@link #atEnd} makes the change, so that the adapter still waits for it. */
+        public boolean isAtEnd() {
+            return isAtEnd;
+        }
+    }
+
+    private enum Phase {
+        OPEN,
+        COMMITTING,
+        ENDING,
+        ENDED
+    }
+
+    private final boolean collects;
+    private final @Nullable CacheTransaction outer;
     private final Map<Object, Function<Outcome, CompletionStage<?>>> endings = new LinkedHashMap<>();
+    private final Queue<Runnable> waits = new ConcurrentLinkedQueue<>();
+    private final ReentrantLock writing = new ReentrantLock();
+    private volatile Phase phase = Phase.OPEN;
+    private volatile Outcome outcome = Outcome.COMMITTED;
+    private volatile @Nullable Changes changes;
+
+    /** Creates a transaction whose changes act at once, and are sent again at its end. Its calls need not know it when they read. */
+    public CacheTransaction() {
+        this(false, null);
+    }
+
+    private CacheTransaction(boolean collects, @Nullable CacheTransaction outer) {
+        this.collects = collects;
+        this.outer = outer;
+    }
+
+    /**
+     * Creates a transaction whose changes wait for the next batch. Until then, only reads with this {@link ResultPolicy#transaction}
+     * see them. It must be ended.
+     *
+     * @param outer a transaction that can still fail after this one has committed; null if there is none
+     */
+    public static CacheTransaction collecting(@Nullable CacheTransaction outer) {
+        return new CacheTransaction(true, outer);
+    }
+
+    /** Returns a transaction that has been rolled back. It stands for one that cannot commit, and cannot be joined any more. */
+    public static CacheTransaction failed() {
+        var failed = new CacheTransaction();
+        failed.end(Outcome.ROLLED_BACK, part -> {});
+        return failed;
+    }
+
+    /**
+     * Makes one change with {@link CachedResults}.
+     *
+     * @param atOnce whether the change must not wait for the next batch
+     * @param waiting gets the stage of the change: now if the change was sent, and otherwise from the method that sends it
+     */
+    public void write(boolean atOnce, Supplier<CompletionStage<?>> change, Consumer<CompletionStage<?>> waiting) {
+        var open = open();
+        var before = WRITING.get();
+        CompletionStage<?> stage;
+        open.writing.lock();
+        try {
+            var own = new Writing(open, !atOnce && open.defers(), open.phase == Phase.ENDING);
+            WRITING.set(own);
+            stage = change.get();
+            if (own.isDeferred) {
+                open.waits.add(() -> waiting.accept(stage));
+                return;
+            }
+        } finally {
+            WRITING.set(before);
+            open.writing.unlock();
+        }
+        waiting.accept(stage);
+    }
+
+    /** Lets a change on another thread finish first. */
+    private void enter(Phase next) {
+        writing.lock();
+        try {
+            phase = next;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Returns whether a change waits for the next batch now. */
+    public boolean defers() {
+        var open = open();
+        return open.collects && (open.phase == Phase.OPEN || open.phase == Phase.ENDING);
+    }
+
+    /** Returns the transaction that late changes belong to: the outer one after a commit, or else this one. Not for adapters. */
+    public CacheTransaction open() {
+        return phase == Phase.ENDED && outcome == Outcome.COMMITTED && outer != null ? outer.open() : this;
+    }
+
+    /** Returns whether the transaction has ended without a commit, so that none of its values may be stored. */
+    public boolean hasFailed() {
+        return open().outcome != Outcome.COMMITTED;
+    }
+
+    /** Returns whether the work of {@link #atEnd} is running. */
+    public boolean isEnding() {
+        return phase == Phase.ENDING;
+    }
+
+    public boolean hasEnded() {
+        return phase == Phase.ENDED;
+    }
+
+    /** Not for adapters. */
+    public @Nullable CacheTransaction outer() {
+        return outer;
+    }
+
+    /** Returns the client's record, or null if there is none yet. Not for adapters. */
+    public @Nullable Changes changes() {
+        return changes;
+    }
+
+    /** Like {@link #changes()}, but creates the record. Not for adapters. */
+    public synchronized Changes changes(Supplier<Changes> empty) {
+        if (changes == null) {
+            changes = empty.get();
+        }
+        return changes;
+    }
 
     /** Adds work for the end. It replaces earlier work with an equal subject. */
     public synchronized void atEnd(Object subject, Function<Outcome, CompletionStage<?>> work) {
@@ -29,49 +206,111 @@ public final class CacheTransaction {
         endings.put(subject, work);
     }
 
-    /** Lets another transaction repeat the present work at its own end. */
-    public synchronized void copyTo(CacheTransaction other) {
-        endings.forEach(other::atEnd);
+    /** Lets another transaction repeat the present work and changes at its own end. */
+    public void copyTo(CacheTransaction other) {
+        Map<Object, Function<Outcome, CompletionStage<?>>> work;
+        synchronized (this) {
+            work = new LinkedHashMap<>(endings);
+        }
+        work.forEach(other::atEnd);
+        var own = changes;
+        if (own != null) {
+            own.copyTo(other);
+        }
     }
 
-    private synchronized List<Function<Outcome, CompletionStage<?>>> take() {
-        var taken = List.copyOf(endings.values());
-        endings.clear();
-        return taken;
+    /** Returns the number of subjects and changes. */
+    public int size() {
+        var own = changes;
+        int count = own == null ? 0 : own.size();
+        synchronized (this) {
+            return count + endings.size();
+        }
     }
 
-    /** Returns the number of subjects. */
-    public synchronized int size() {
-        return endings.size();
+    /** Sends the waiting changes as evictions, and throws what their {@code waiting} throws. Later changes act at once. */
+    public void beforeCommit() {
+        if (phase == Phase.OPEN) {
+            enter(Phase.COMMITTING);
+            var own = changes;
+            if (own != null) {
+                own.beforeCommit();
+            }
+            runWaits();
+        }
     }
 
     /**
-     * Starts all work in order on this thread, even if some of it fails. Its changes form a {@link ChangeGroup}.
-     * Later calls do nothing.
+     * Ends a step of a call that has no transaction. Sends its changes together, unless a single one was sent already. Throws what
+     * their {@code waiting} throws.
+     *
+     * @return completes when the changes that were sent before have been repeated; never fails
+     */
+    public CompletionStage<?> settle() {
+        var own = changes;
+        var repeated = own == null ? DONE : own.settle();
+        runWaits();
+        return repeated;
+    }
+
+    /** Runs all of them, because each may report its own failure. */
+    private void runWaits() {
+        RuntimeException first = null;
+        for (var wait = waits.poll(); wait != null; wait = waits.poll()) {
+            try {
+                wait.run();
+            } catch (RuntimeException e) {
+                first = first == null ? e : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+    }
+
+    /**
+     * Starts all work in order on this thread, even if some of it fails. Then sends all changes together, and after a commit stores
+     * the values of puts. Later calls do nothing.
      *
      * @param waiter waits for a part of the work before the next part starts; must not throw
      * @return completes when all work has ended
      */
-    public CompletionStage<?> end(Outcome outcome, Consumer<CompletableFuture<?>> waiter) {
-        var group = new ChangeGroup();
-        var work = group.collect(() -> start(outcome, waiter));
-        return CompletableFuture.allOf(
-                work.toCompletableFuture(),
-                group.settle(ResultPolicy::atTransactionEnd).toCompletableFuture());
-    }
-
-    /** Like {@link #end}, for one of several parts of a transaction. The caller collects the changes of all parts in one group. */
-    public CompletionStage<?> start(Outcome outcome, Consumer<CompletableFuture<?>> waiter) {
-        var all = take();
-        CompletableFuture<?> ended = CompletableFuture.completedFuture(outcome);
-        for (int i = 0; i < all.size(); i++) {
-            var work = all.get(i);
+    public CompletionStage<?> end(Outcome how, Consumer<CompletableFuture<?>> waiter) {
+        Map<Object, Function<Outcome, CompletionStage<?>>> work;
+        synchronized (this) {
+            work = new LinkedHashMap<>(endings);
+            endings.clear();
+        }
+        enter(Phase.ENDING);
+        waits.clear();
+        var next = outer == null || outer.hasEnded() ? null : outer;
+        CompletableFuture<?> ended = DONE;
+        int started = 0;
+        for (var each : work.entrySet()) {
             ended = CompletableFuture.allOf(
-                    ended, CompletableFuture.completedFuture(outcome).thenCompose(work::apply));
-            if ((i + 1) % WINDOW == 0) {
-                waiter.accept(ended.handle((done, failure) -> outcome));
+                    ended, CompletableFuture.completedFuture(how).thenCompose(each.getValue()::apply));
+            if (++started % WINDOW == 0) {
+                waiter.accept(ended.handle((done, failure) -> how));
             }
         }
-        return ended;
+        if (next != null && how != Outcome.ROLLED_BACK) {
+            work.forEach(next::atEnd);
+        }
+        outcome = how;
+        enter(Phase.ENDED);
+        var own = changes;
+        var sent = own == null ? DONE : own.end(how, next).toCompletableFuture();
+        return CompletableFuture.allOf(ended, sent, DONE.thenRun(this::runWaits));
+    }
+
+    /** @deprecated Use {@link #copyTo} to join the parts of a transaction, and {@link #end} the whole. */
+    @Deprecated
+    public CompletionStage<?> start(Outcome how, Consumer<CompletableFuture<?>> waiter) {
+        var group = WRITING.get();
+        var own = changes;
+        if (group != null && own != null && !group.transaction.equals(this)) {
+            own.copyTo(group.transaction);
+        }
+        return end(how, waiter);
     }
 }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A cache as cached methods use it, for adapters of frameworks. It keeps the promise of {@code docs/caches/cache-consistency.md}: a load
  * never undoes a change, and a change that fails removes the old value as soon as possible. Thread-safe.
  *
- * <p>Each {@code get} counts as one hit or one miss. Within a {@link ResultPolicy#transaction transaction}, changes take place
- * immediately, and are corrected when it ends.
+ * <p>Each {@code get} counts as one hit or one miss. A change acts at once, unless {@link CacheTransaction#write} leaves it
+ * to the next batch. The {@link ResultPolicy#transaction transaction} of the policy sends it again at its end.
  */
 public interface CachedResults {
     /** Returns whether values stay in this instance now, so that a hit or a miss usually needs no request. */
@@ -43,6 +43,19 @@ public interface CachedResults {
     /** Returns the stamp for a load that begins now. Take it after the miss. It is valid for all caches of the manager. */
     long stamp();
 
+    /** Returns the stamp for a put whose call or data is as old as this {@link System#nanoTime}. */
+    default long stampAt(long nanos) {
+        return stamp();
+    }
+
+    /**
+     * Completes when the stamp is recent. Shared values learn it only from answers, so an idle instance would take an old change for
+     * one that races with its put. Never fails.
+     */
+    default CompletionStage<?> refreshStamp() {
+        return CompletableFuture.completedFuture(true);
+    }
+
     /**
      * Remembers the state of a key for a later write. The supplier returns the key itself while it is unchanged. After a change,
      * it returns a copy with the remembered state, or null if that state cannot be stored.
@@ -68,6 +81,11 @@ public interface CachedResults {
     /** Stores a change. If that fails, removes the old value and then fails. The tags add to those of the policy. */
     CompletionStage<?> put(Object key, Object value, Set<String> tags);
 
+    /** Stores a change unless the key has had another one after the stamp. Otherwise it only evicts the key. */
+    default CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
+        return put(key, value, tags);
+    }
+
     /** Completes with the existing value, or with null if this one is now stored. */
     CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value);
 
@@ -79,6 +97,9 @@ public interface CachedResults {
 
     /** Completes when the writes under way have ended, so that {@link ConcordCaches#evictTag} finds their entries. */
     CompletionStage<?> beforeTagEviction();
+
+    /** Lets the current transaction send the eviction of a tag again, with its other changes. */
+    default void repeatTagEviction(String tag) {}
 
     /** Remembers the failed eviction of a tag, and resends it before the next read at the latest. */
     void evictTagLater(String tag);

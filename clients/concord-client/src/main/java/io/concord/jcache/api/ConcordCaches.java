@@ -2,6 +2,7 @@ package io.concord.jcache.api;
 
 import io.concord.core.model.Tags;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import javax.cache.CacheManager;
@@ -57,6 +58,14 @@ public interface ConcordCaches extends CacheManager {
      * the latest; the exception names the endpoints that were tried.
      */
     CompletionStage<Void> pingAsync();
+
+    /**
+     * Asks the cluster which changes it has had so far. Until the first answer, a transaction cannot tell whether a key has changed
+     * since its start, and so fills only caches that it creates. Never fails.
+     */
+    default CompletionStage<?> prepareForTransactions() {
+        return CompletableFuture.completedFuture(true);
+    }
 
     /** Returns whether this manager uses local values, and none of its open caches fails during an outage. For health checks. */
     default boolean worksWithoutCluster() {

@@ -2,6 +2,7 @@ package io.concord.jcache.api;
 
 import java.lang.reflect.Type;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +57,20 @@ public interface ResultPolicy {
         return null;
     }
 
+    /**
+     * Returns the {@link System#nanoTime} of the oldest data that the current load can have read: the start of its transaction or of
+     * its session with the database. Empty if it has neither. A value is not stored if its key has changed since.
+     */
+    default OptionalLong oldestData() {
+        return OptionalLong.empty();
+    }
+
     /** Returns whether the current thread's transaction is marked for rollback. If so, the cache does not store loaded values. */
     default boolean isRollbackOnly() {
         return false;
     }
 
-    /** Receives a write at the end of a transaction. Returns the stage that the transaction waits for. */
+    /** Receives a write that is repeated at the end of a call or transaction. Returns the stage that the transaction waits for. */
     default CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
         return write;
     }

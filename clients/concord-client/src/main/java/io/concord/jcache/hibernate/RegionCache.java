@@ -61,7 +61,7 @@ final class RegionCache {
         this.results = cache.results(policy);
         this.parts = ResultParts.of(results);
         this.activity = parts.shared().activity();
-        this.requests = new RowRequests(parts.shared());
+        this.requests = new RowRequests(parts.shared().background());
         this.marks = new ChangeMarks(requests);
         this.fills = new BackgroundFills(requests, policy, this::name);
         this.copies = new PrivateValues(policy::notStored);

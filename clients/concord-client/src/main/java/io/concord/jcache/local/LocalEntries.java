@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -202,8 +203,17 @@ public final class LocalEntries implements ResultStore {
         }
     }
 
-    /** Starts a write that invalidates the key's name, in one request with the key's notices. */
-    <T> CompletionStage<T> change(LocalKeys.Named key, boolean noticesFirst, Supplier<CompletionStage<T>> write) {
+    <T> CompletionStage<T> change(LocalKeys.Named key, Supplier<CompletionStage<T>> write) {
+        return change(key, false, stamp -> {}, write);
+    }
+
+    /**
+     * Starts a write that invalidates the key's name, in one request with the key's notices.
+     *
+     * @param noticed gets the stamp of each notice
+     */
+    <T> CompletionStage<T> change(
+            LocalKeys.Named key, boolean noticesFirst, Consumer<Long> noticed, Supplier<CompletionStage<T>> write) {
         var notices = versions.noticesOf(key);
         if (notices.isEmpty()) {
             return write.get();
@@ -212,13 +222,13 @@ public final class LocalEntries implements ResultStore {
             cache.expectChange(key.name(), key.hash());
         }
         return connection.together(() -> noticesFirst
-                ? send(notices).thenCombine(write.get(), (sent, result) -> result)
-                : write.get().thenCombine(send(notices), (result, sent) -> result));
+                ? send(notices, noticed).thenCombine(write.get(), (sent, result) -> result)
+                : write.get().thenCombine(send(notices, noticed), (result, sent) -> result));
     }
 
-    private CompletionStage<?> send(List<Key> notices) {
+    private CompletionStage<?> send(List<Key> notices, Consumer<Long> noticed) {
         return CompletableFuture.allOf(notices.stream()
-                .map(notice -> subscription.notice(notice).toCompletableFuture())
+                .map(notice -> subscription.notice(notice).thenAccept(noticed).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -229,16 +239,36 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public long stamp() {
-        return isLocal() ? cache.stamp() : shared.stamp();
+        return isLocal() ? Math.min(cache.stamp(), subscription.applied()) : shared.stamp();
+    }
+
+    @Override
+    public long stampAt(long nanos) {
+        return shared.stampAt(nanos);
+    }
+
+    @Override
+    public long createdStamp() {
+        return shared.createdStamp();
+    }
+
+    @Override
+    public CompletionStage<?> whenOpen() {
+        return shared.whenOpen();
+    }
+
+    @Override
+    public Object connection() {
+        return connection;
+    }
+
+    @Override
+    public CompletionStage<Boolean> atomically(Runnable step) {
+        return connection.atomically(step);
     }
 
     @Override
     public boolean fillsInBackground() {
-        return false;
-    }
-
-    @Override
-    public boolean sharesPuts() {
         return false;
     }
 
@@ -277,6 +307,6 @@ public final class LocalEntries implements ResultStore {
         var key = scope instanceof Scope.One one ? one.local() : null;
         return key == null
                 ? shared.discard(scope)
-                : change(key, false, () -> shared.discard(scope).thenApply(done -> true));
+                : change(key, () -> shared.discard(scope).thenApply(done -> true));
     }
 }

@@ -1,13 +1,12 @@
 package io.concord.jcache.local;
 
 import io.concord.core.model.Tags;
-import io.concord.core.operation.DataOutcome.Stamped;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.result.ResultState;
-import io.concord.jcache.result.ResultStore.Confirmation;
 import io.concord.jcache.result.ResultStore.FillResult;
+import io.concord.jcache.result.ResultStore.Held;
 import io.concord.jcache.result.ResultStore.LoadOwner;
 import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
@@ -16,7 +15,8 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** One local value, as one call uses it. A call that finds the cluster too old continues with the shared entry. */
@@ -30,6 +30,11 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     @Override
     public Object identity() {
         return named.isExact() ? scope() : named;
+    }
+
+    @Override
+    public boolean isExact() {
+        return named.isExact();
     }
 
     @Override
@@ -64,7 +69,11 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     @Override
     public boolean isInvalidatedSince(long stamp) {
-        return Arrays.stream(entries.fingerprints(named, Tags.NONE))
+        return isInvalidatedSince(stamp, Tags.NONE);
+    }
+
+    private boolean isInvalidatedSince(long stamp, Tags tags) {
+        return Arrays.stream(entries.fingerprints(named, tags))
                 .anyMatch(fingerprint -> entries.cache.isInvalidatedSince(fingerprint, stamp));
     }
 
@@ -99,46 +108,87 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         }
         var all = tags.isEmpty() ? Tags.NONE : Tags.of(tags);
         return replacing
-                ? replaceIfUnchanged(value, all, new AtomicLong(stamp)).thenApply(kept -> new FillResult(kept, null))
+                ? evict(all, stamp, new Notices()).thenApply(evicted -> new FillResult(keep(value, all, evicted), null))
                 : CompletableFuture.completedFuture(
                         new FillResult(entries.keep(named, value, all, stamp, false), null));
     }
 
     /** Keeps the value with exactly the stamp of its eviction. A later stamp could hide another instance's change. */
     @Override
-    public CompletionStage<Confirmation> put(Object value, Set<String> tags) {
+    public CompletionStage<?> put(Object value, Set<String> tags) {
         var all = Tags.of(tags);
         long changes = entries.changes.get();
-        // The notices go first, so that a confirmation can have the very next stamp.
-        return entries.change(named, true, () -> entries.subscription.invalidate(named.name(), Tags.NONE, 0))
-                .<Confirmation>thenApply(evicted -> {
-                    keep(value, all, evicted);
-                    var since = new AtomicLong(evicted.stamp());
-                    return () -> replaceIfUnchanged(value, all, since);
-                })
+        return evict(all, Held.ANY_TIME, new Notices())
+                .<Object>thenApply(stamp -> keep(value, all, stamp))
                 .exceptionallyCompose(failure -> {
                     if (entries.isLocal()) {
                         return CompletableFuture.failedFuture(failure);
                     }
                     // This put is late now, and must not undo a change that has passed it.
-                    return changes == entries.changes.get()
-                            ? shared().put(value, tags)
-                            : remove().<Confirmation>thenApply(found -> () -> CompletableFuture.completedFuture(false));
+                    return (changes == entries.changes.get() ? shared().put(value, tags) : remove())
+                            .thenApply(done -> true);
                 });
     }
 
-    /** Evicts the key everywhere. If that was its first change since the stamp, keeps the value and advances the stamp. */
-    private CompletionStage<Boolean> replaceIfUnchanged(Object value, Tags tags, AtomicLong since) {
-        long before = since.get();
-        return entries.change(named, false, () -> entries.subscription.invalidate(named.name(), tags, before))
-                .thenApply(evicted -> {
-                    if (!evicted.unchanged()
-                            || (evicted.stamp() != before + 1 && mayHaveOtherName(before, evicted.stamp()))) {
-                        return false;
-                    }
-                    since.set(evicted.stamp());
-                    return keep(value, tags, evicted);
-                });
+    @Override
+    public Held hold(Object value, Set<String> tags) {
+        var all = Tags.of(tags);
+        var own = new Notices();
+        return new Held() {
+            @Override
+            public Set<String> tags() {
+                return tags;
+            }
+
+            @Override
+            public Object read() {
+                return value;
+            }
+
+            @Override
+            public CompletionStage<Boolean> isUnchangedSince(long stamp) {
+                return entries.whenValid().thenApply(valid -> valid && !isInvalidatedSince(stamp, all));
+            }
+
+            @Override
+            public CompletionStage<Long> evict(long since) {
+                return LocalSlot.this
+                        .evict(all, since, own)
+                        .exceptionallyCompose(failure -> entries.isLocal()
+                                ? CompletableFuture.failedFuture(failure)
+                                : remove().thenApply(found -> CHANGED));
+            }
+
+            @Override
+            public CompletionStage<?> store(long stamp) {
+                return CompletableFuture.completedFuture(keep(value, all, stamp));
+            }
+        };
+    }
+
+    /** The stamps of the notices that one put has sent. */
+    private static final class Notices {
+        final Set<Long> stamps = ConcurrentHashMap.newKeySet();
+
+        boolean areAllBetween(long from, long to) {
+            return LongStream.range(from + 1, to).allMatch(stamps::contains);
+        }
+    }
+
+    /** See {@link Held#evict}. */
+    private CompletionStage<Long> evict(Tags tags, long since, Notices own) {
+        boolean isChecked = since != Held.ANY_TIME;
+        return entries.change(
+                        named,
+                        !isChecked,
+                        own.stamps::add,
+                        () -> entries.subscription.invalidate(named.name(), tags, Math.max(0, since)))
+                .thenApply(evicted -> isChecked
+                                && (!evicted.unchanged()
+                                        || (!own.areAllBetween(since, evicted.stamp())
+                                                && mayHaveOtherName(since, evicted.stamp())))
+                        ? Held.CHANGED
+                        : evicted.stamp());
     }
 
     /** Returns whether the key may have changed between two stamps under another name. The cluster checks only this one. */
@@ -154,8 +204,8 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         return entries.keep(named, value, Tags.NONE, stamp, true);
     }
 
-    private boolean keep(Object value, Tags tags, Stamped evicted) {
-        return evicted.stamp() != 0 && entries.keep(named, value, tags, evicted.stamp(), true);
+    private boolean keep(Object value, Tags tags, long stamp) {
+        return stamp != Held.CHANGED && entries.keep(named, value, tags, stamp, true);
     }
 
     /** Stores the value unless this instance has one. Only after {@link LocalEntries#whenValid}. */
@@ -169,6 +219,6 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     @Override
     public CompletionStage<Boolean> remove() {
-        return entries.change(named, false, entries.shared.slot(key, named.name(), caller, null)::remove);
+        return entries.change(named, entries.shared.slot(key, named.name(), caller, null)::remove);
     }
 }

@@ -6,6 +6,7 @@ import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
 import io.concord.jcache.local.SubscriberState.Sent;
 import io.concord.jcache.near.Alarm;
+import io.concord.jcache.operation.Stamps;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
@@ -23,17 +24,20 @@ import java.util.function.LongConsumer;
  * Receives the invalidations for the local caches of one connection. Gives a {@link SubscriberState} the time and the cluster's
  * answers, and sends its requests. It sends nothing until a cache asks. Thread-safe.
  */
-public final class Subscriber implements AutoCloseable {
+public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
 
     private final StoreConnection connection;
     private final Set<SubscriberSafeguard> safeguards;
+    private final Stamps stamps;
+    private volatile long applied = Long.MAX_VALUE;
 
     // Guarded by this.
     private final Alarm alarm;
     private final List<LocalCache> open = new ArrayList<>();
     private CompletableFuture<Boolean> subscribing = DONE;
     private CompletableFuture<?> left = DONE;
+    private CompletableFuture<?> applying = DONE;
 
     /** Each cluster has its own, so that a late answer of another cluster is recognized. */
     private volatile SubscriberState state;
@@ -45,6 +49,7 @@ public final class Subscriber implements AutoCloseable {
     Subscriber(StoreConnection connection, Timer timer, Set<SubscriberSafeguard> safeguards) {
         this.connection = connection;
         this.safeguards = safeguards;
+        this.stamps = new Stamps(connection, this);
         this.alarm = new Alarm(timer, () -> step(now -> {}));
         this.state = newState();
         connection.onNewCluster(() -> step(now -> {
@@ -62,6 +67,31 @@ public final class Subscriber implements AutoCloseable {
         return connection;
     }
 
+    public Stamps stamps() {
+        return stamps;
+    }
+
+    @Override
+    public long applied() {
+        return applied;
+    }
+
+    /** Callers share a request that is under way. If it was too early for one, the cache only refuses its load. */
+    @Override
+    public CompletionStage<?> applyAll() {
+        var ended = new CompletableFuture<Boolean>();
+        List<LocalCache> covered;
+        synchronized (this) {
+            covered = state.caches();
+            if (covered.isEmpty() || !applying.isDone()) {
+                return applying;
+            }
+            applying = ended;
+        }
+        validate(covered).whenComplete((valid, failure) -> ended.complete(true));
+        return ended;
+    }
+
     /** Returns a test of whether the cluster is still the present one. */
     BooleanSupplier sameCluster() {
         var present = state;
@@ -76,11 +106,15 @@ public final class Subscriber implements AutoCloseable {
 
     /** Applies all invalidations up to now. Completes with false if the cache must be opened in the cluster first. */
     CompletionStage<Boolean> validate(LocalCache cache) {
+        return validate(List.of(cache));
+    }
+
+    private CompletionStage<Boolean> validate(List<LocalCache> caches) {
         BooleanSupplier sameCluster;
         Sent sent;
         synchronized (this) {
             sameCluster = sameCluster();
-            sent = state.validation(cache, connection.nanoTime());
+            sent = state.validation(caches, connection.nanoTime());
         }
         return connection.read(sent.request()).thenApply(reply -> {
             var answer = (Changed) reply.outcome();
@@ -128,10 +162,6 @@ public final class Subscriber implements AutoCloseable {
             });
             return covers(cache);
         });
-    }
-
-    public synchronized boolean hasCaches() {
-        return !open.isEmpty();
     }
 
     /** Drops the values of all caches. */
@@ -185,6 +215,8 @@ public final class Subscriber implements AutoCloseable {
                 sends.add(leaving(farewell));
             }
             alarm.set(asking.waitNanos(now), now);
+            applied = asking.applied();
+            stamps.now();
         }
         sends.forEach(Runnable::run);
     }

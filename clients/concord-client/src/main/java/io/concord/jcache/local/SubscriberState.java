@@ -61,6 +61,19 @@ final class SubscriberState {
         return caches.contains(cache);
     }
 
+    List<LocalCache> caches() {
+        return List.copyOf(caches);
+    }
+
+    /** Returns the stamp that all subscribed caches have applied; {@link Long#MAX_VALUE} if there are none. */
+    long applied() {
+        long applied = Long.MAX_VALUE;
+        for (var cache : caches) {
+            applied = Math.min(applied, cache.stamp());
+        }
+        return applied;
+    }
+
     /** Returns whether the client stays out for now, because it has delayed writers repeatedly. */
     boolean isPaused(long nowNanos) {
         return nowNanos - pauseEndNanos < 0;
@@ -129,8 +142,8 @@ final class SubscriberState {
     }
 
     /** Returns the linearizable read for one call without a lease. Pass its answer to {@link #apply}. */
-    Sent validation(LocalCache cache, long nowNanos) {
-        return changes(Subscribe.JOIN, List.of(cache), true, nowNanos);
+    Sent validation(List<LocalCache> covered, long nowNanos) {
+        return changes(Subscribe.JOIN, covered, true, nowNanos);
     }
 
     private Sent changes(long subscriber, List<LocalCache> covered, boolean renews, long nowNanos) {

@@ -32,10 +32,13 @@ public final class Subscription implements AutoCloseable {
     private final LocalCache cache;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final AtomicReference<CompletableFuture<Boolean>> joining = new AtomicReference<>(DONE);
-    private final Map<Key, CompletableFuture<Boolean>> unsentNotices = new ConcurrentHashMap<>();
-    private final Map<Key, CompletableFuture<Boolean>> lastNotices = new ConcurrentHashMap<>();
+    private final Map<Key, CompletableFuture<Long>> unsentNotices = new ConcurrentHashMap<>();
+    private final Map<Key, CompletableFuture<Long>> lastNotices = new ConcurrentHashMap<>();
+    private final Map<Key, Sent> noticesInBatch = new ConcurrentHashMap<>();
     private volatile long retryAtNanos;
     private volatile boolean tooOld;
+
+    private record Sent(Object batch, CompletionStage<Long> answer) {}
 
     public Subscription(Subscriber subscriber, Namespace namespace, NamespaceOpening opening, long entriesMax) {
         this.subscriber = subscriber;
@@ -54,6 +57,11 @@ public final class Subscription implements AutoCloseable {
         return tooOld;
     }
 
+    /** A load can read the values of the manager's other caches. See {@link Subscriber#applied}. */
+    long applied() {
+        return subscriber.applied();
+    }
+
     StoreConnection connection() {
         return connection;
     }
@@ -70,6 +78,9 @@ public final class Subscription implements AutoCloseable {
     CompletionStage<Boolean> validate() {
         return opening.whenOpen(() -> subscriber.validate(cache))
                 .thenCompose(valid -> valid ? DONE : opening.reopen().thenCompose(open -> subscriber.validate(cache)))
+                .thenCompose(valid -> subscriber.applied() < cache.stamp()
+                        ? subscriber.applyAll().thenApply(all -> valid)
+                        : CompletableFuture.completedFuture(valid))
                 .thenCompose(
                         valid -> valid ? join().thenApply(ended -> !tooOld) : CompletableFuture.completedFuture(false))
                 .exceptionallyCompose(failure -> noteIfTooOld(failure)
@@ -141,9 +152,21 @@ public final class Subscription implements AutoCloseable {
                 });
     }
 
-    /** Invalidates a notice of {@link KeyVersions}. While a request for it is under way, all callers share the next one. */
-    CompletionStage<Boolean> notice(Key name) {
-        var next = new CompletableFuture<Boolean>();
+    /**
+     * Invalidates a notice of {@link KeyVersions}, and completes with its stamp. The changes of a batch share one request, and so do
+     * callers while another is under way.
+     */
+    CompletionStage<Long> notice(Key name) {
+        var batch = connection.atomicStep();
+        if (batch != null) {
+            return noticesInBatch
+                    .compute(
+                            name,
+                            (same, last) ->
+                                    last != null && last.batch() == batch ? last : new Sent(batch, sendNotice(name)))
+                    .answer();
+        }
+        var next = new CompletableFuture<Long>();
         var unsent = unsentNotices.putIfAbsent(name, next);
         if (unsent != null) {
             return unsent;
@@ -152,16 +175,22 @@ public final class Subscription implements AutoCloseable {
         (before == null || before.isDone() ? DONE : before)
                 .whenComplete((done, failure) -> unsentNotices.remove(name))
                 .thenCompose(done -> sendNotice(name))
-                .handle((done, failure) -> failure == null ? next.complete(true) : next.completeExceptionally(failure));
+                .handle((stamp, failure) ->
+                        failure == null ? next.complete(stamp) : next.completeExceptionally(failure));
         return next;
     }
 
     /** Like an eviction, it succeeds in a full store, and in one that is too old. */
-    private CompletionStage<Boolean> sendNotice(Key name) {
+    private CompletionStage<Long> sendNotice(Key name) {
         var request = new DataOperation.Invalidate(new EntryName(cache.namespace(), name), Tags.NONE, 0);
-        return opening.whenOpen(() -> connection.write(request).thenApply(reply -> true), true)
-                .exceptionallyCompose(
-                        failure -> noteIfTooOld(failure) ? DONE : CompletableFuture.failedFuture(failure));
+        return opening.whenOpen(
+                        () -> connection
+                                .write(request)
+                                .<Long>thenApply(reply -> connection.clientStamp(((Stamped) reply.outcome()).stamp())),
+                        0L)
+                .exceptionallyCompose(failure -> noteIfTooOld(failure)
+                        ? CompletableFuture.completedFuture(0L)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     void warnOnce(String fact, String reason) {

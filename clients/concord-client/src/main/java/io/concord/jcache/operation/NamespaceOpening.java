@@ -84,6 +84,15 @@ public final class NamespaceOpening implements AutoCloseable {
         resets.incrementAndGet();
     }
 
+    /** See {@link OpeningRequest#createdStamp}. */
+    long createdStamp() {
+        return opening.createdStamp();
+    }
+
+    boolean isEvictable() {
+        return opening.isEvictable();
+    }
+
     int epoch() {
         return resets.get() + forgottenClusters.get();
     }

@@ -39,6 +39,7 @@ final class OpeningRequest {
     private volatile boolean tooOld;
     private volatile boolean awaitsUpgrade;
     private volatile boolean createdBeforeUpgrade;
+    private volatile long createdStamp;
 
     OpeningRequest(StoreConnection connection, Namespace namespace, Eviction eviction) {
         this.connection = connection;
@@ -60,6 +61,16 @@ final class OpeningRequest {
         if (tooOld && !awaitsUpgrade) {
             awaitUpgrade();
         }
+    }
+
+    /** Returns the stamp at which this client has created the namespace; 0 if it has not. */
+    long createdStamp() {
+        return createdStamp;
+    }
+
+    /** Returns whether the settings let the cluster remove entries. */
+    boolean isEvictable() {
+        return wanted.evictable() == Evictable.YES || wanted.evictable() == Evictable.IF_EMPTY;
     }
 
     /** Takes new settings. Returns whether that changes the request. */
@@ -129,6 +140,9 @@ final class OpeningRequest {
         awaitsUpgrade = false;
         createdBeforeUpgrade = false;
         if (reply.outcome() instanceof DataOutcome.NamespaceReady ready) {
+            if (ready.created()) {
+                createdStamp = connection.stamp();
+            }
             open.entriesMax()
                     .ifPresent(
                             own -> compare("max-entries", own, ready.settings().entriesMax()));

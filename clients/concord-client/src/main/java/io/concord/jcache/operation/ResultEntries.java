@@ -28,16 +28,20 @@ public final class ResultEntries implements ResultStore {
     private final CacheWiring<Object, Object> wiring;
     private final String prefix;
     private final MethodKeys<Object> keys;
+    private final Stamps stamps;
+    private final RowRequests requests;
 
     /** Types that even a new result did not fit, after an unchecked cast. Checking them would make every call a miss. */
     private final Set<Type> unreliable = ConcurrentHashMap.newKeySet();
 
-    public ResultEntries(ConcordCache<?, ?> cache, Call<Object, Object> background, String prefix) {
+    public ResultEntries(ConcordCache<?, ?> cache, Call<Object, Object> background, String prefix, Stamps stamps) {
+        this.stamps = stamps;
         this.cache = cache;
         this.background = background;
         this.wiring = background.wiring();
         this.prefix = prefix;
         this.keys = wiring.store().keys().ofMethods();
+        this.requests = new RowRequests(background);
     }
 
     public Call<Object, Object> background() {
@@ -109,7 +113,55 @@ public final class ResultEntries implements ResultStore {
 
     @Override
     public long stamp() {
-        return background.stamp();
+        return Math.min(background.stamp(), stamps.now());
+    }
+
+    @Override
+    public long stampAt(long nanos) {
+        return stamps.at(nanos);
+    }
+
+    @Override
+    public long createdStamp() {
+        return wiring.store().opening().createdStamp();
+    }
+
+    public Stamps stamps() {
+        return stamps;
+    }
+
+    RowRequests requests() {
+        return requests;
+    }
+
+    @Override
+    public CompletionStage<?> afterMiss() {
+        return stamps.lags() ? stamps.applyLocally() : CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public CompletionStage<?> whenOpen() {
+        return wiring.store().opening().begin().handle((open, failure) -> true);
+    }
+
+    @Override
+    public Object connection() {
+        return wiring.store().connection();
+    }
+
+    @Override
+    public CompletionStage<Boolean> atomically(Runnable step) {
+        return wiring.store().connection().atomically(step);
+    }
+
+    @Override
+    public boolean allowsDelay() {
+        return !wiring.writer().isConfigured();
+    }
+
+    @Override
+    public boolean mayLoseEntries() {
+        return wiring.store().opening().isEvictable();
     }
 
     /** Only with a coherent near cache. A writer must get the value before the caller can change it. */

@@ -1,13 +1,12 @@
 package io.concord.jcache.operation;
 
-import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
 import io.concord.jcache.api.RefusedException;
-import io.concord.jcache.result.ResultStore.Confirmation;
 import io.concord.jcache.result.ResultStore.FillResult;
+import io.concord.jcache.result.ResultStore.Held;
 import io.concord.jcache.result.ResultStore.LoadOwner;
 import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
@@ -16,7 +15,6 @@ import java.lang.reflect.Type;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,13 +102,14 @@ record ResultSlot(
 
     @Override
     public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
-        var content = background()
-                .encoded(
-                        name,
-                        entries.stored(key),
-                        value,
-                        Tags.of(tags),
-                        resultType == null ? Object.class : resultType);
+        return fill(value, encoded(value, tags, resultType == null ? Object.class : resultType), stamp, replacing);
+    }
+
+    private Content encoded(Object value, Set<String> tags, @Nullable Type type) {
+        return background().encoded(name, entries.stored(key), value, Tags.of(tags), type);
+    }
+
+    private CompletionStage<FillResult> fill(Object value, Content content, long stamp, boolean replacing) {
         if (replacing
                 && (stamp == 0
                         || wiring().writer().isConfigured()
@@ -165,27 +164,62 @@ record ResultSlot(
     }
 
     @Override
-    public CompletionStage<Confirmation> put(Object value, Set<String> tags) {
-        return put(value, background().encoded(name, entries.stored(key), value, Tags.of(tags), resultType));
+    public CompletionStage<?> put(Object value, Set<String> tags) {
+        return put(value, encoded(value, tags, resultType));
     }
 
-    private CompletionStage<Confirmation> put(Object value, Content content) {
-        return new Writes<>(background())
-                .put(new Writes.Encoded<>(entries.stored(key), name, content), value)
-                .thenApply(done -> confirmation(content, new AtomicLong(done.revision())));
+    private CompletionStage<?> put(Object value, Content content) {
+        return new Writes<>(background()).put(new Writes.Encoded<>(entries.stored(key), name, content), value);
     }
 
-    /** Follows its own revisions, because an outer transaction confirms a put again. */
-    private Confirmation confirmation(Content content, AtomicLong revision) {
-        return () -> background()
-                .access()
-                .put(name, content, Precondition.revisionIn(revision.get()), Expiry.kept(), false)
-                .thenApply(again -> {
-                    if (again.changed()) {
-                        revision.set(again.revision());
-                    }
-                    return again.changed();
-                });
+    @Override
+    public Held hold(Object value, Set<String> tags) {
+        var content = encoded(value, tags, resultType);
+        return new Held() {
+            /** Below format level 4, the cluster checks no put. */
+            private volatile boolean isUnchecked;
+
+            @Override
+            public Set<String> tags() {
+                return tags;
+            }
+
+            @Override
+            public @Nullable Object read() {
+                return typed().withUnreadableAsMiss().decoded(name, content.value());
+            }
+
+            @Override
+            public CompletionStage<Boolean> isUnchangedSince(long stamp) {
+                return entries.requests()
+                        .changedSince(stamp, content.tags())
+                        .thenApply(changed -> !changed.test(name.fingerprint()));
+            }
+
+            @Override
+            public CompletionStage<Long> evict(long since) {
+                return entries.requests()
+                        .evict(name, content.tags(), Math.max(0, since))
+                        .thenApply(evicted -> {
+                            isUnchecked = evicted.stamp() == 0;
+                            if (isUnchecked) {
+                                return ANY_TIME;
+                            }
+                            return evicted.unchanged() || since == ANY_TIME ? evicted.stamp() : CHANGED;
+                        });
+            }
+
+            /** Replaces only a value that was loaded meanwhile: such a write also evicts the local values of other instances. */
+            @Override
+            public CompletionStage<?> store(long stamp) {
+                return isUnchecked
+                        ? put(value, content)
+                        : fill(value, content, stamp, false)
+                                .thenCompose(filled -> filled.existing() == null
+                                        ? CompletableFuture.completedFuture(filled)
+                                        : fill(value, content, stamp, true));
+            }
+        };
     }
 
     @Override

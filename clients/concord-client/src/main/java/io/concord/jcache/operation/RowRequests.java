@@ -8,6 +8,7 @@ import io.concord.core.model.Precondition;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
@@ -31,8 +32,8 @@ public final class RowRequests {
     /** Until then, the cluster counts as below format level 4. */
     private volatile long tooOldUntilNanos;
 
-    public RowRequests(ResultEntries entries) {
-        this.call = entries.background();
+    public RowRequests(Call<Object, Object> background) {
+        this.call = background;
         this.store = call.wiring().store().withUnreadableAsMiss();
         this.access = store.on(call.where(), call.timeout());
         this.tooOldUntilNanos = connection().nanoTime();
@@ -81,16 +82,23 @@ public final class RowRequests {
 
     /** Removes an entry. The outcome has a client's stamp, or 0 if the cluster does not tell it. */
     public CompletionStage<DataOutcome.Stamped> evict(Key name, long since) {
+        long began = System.nanoTime();
+        return evict(name, Tags.NONE, since).thenApply(evicted -> {
+            call.wiring().statistics().removals(evicted.existed() ? 1 : 0, began);
+            return evicted;
+        });
+    }
+
+    /** Like {@link #evict(Key, long)}, for a put. It is not counted. */
+    CompletionStage<DataOutcome.Stamped> evict(Key name, Tags tags, long since) {
         if (isTooOld()) {
             return delete(name);
         }
-        long began = System.nanoTime();
         // Taken first, so that the stamp is outdated if a new cluster answers.
         long generation = connection().clientStamp(1) - 1;
-        var request = new DataOperation.Invalidate(new EntryName(store.namespace(), name), Tags.NONE, since);
+        var request = new DataOperation.Invalidate(new EntryName(store.namespace(), name), tags, since);
         return access.write(request, () -> store.near().invalidate(name), outcome -> {
                     var raw = (DataOutcome.Stamped) outcome;
-                    call.wiring().statistics().removals(raw.existed() ? 1 : 0, began);
                     return new DataOutcome.Stamped(
                             raw.revision(),
                             raw.existed(),
@@ -129,6 +137,11 @@ public final class RowRequests {
 
     /** Completes with a test of whether a fingerprint was invalidated after the stamp. If the cluster {@link #isTooOld}, all were. */
     public CompletionStage<IntPredicate> changedSince(long stamp) {
+        return changedSince(stamp, Tags.NONE);
+    }
+
+    /** If one of the tags was invalidated, so were all fingerprints. */
+    CompletionStage<IntPredicate> changedSince(long stamp, Tags tags) {
         CompletionStage<IntPredicate> all = CompletableFuture.completedFuture(fingerprint -> true);
         if (isTooOld()) {
             return all;
@@ -146,10 +159,22 @@ public final class RowRequests {
                     boolean isUnknown = own.all() > seen
                             || answer.stamp() < seen
                             || connection().clusterStamp(stamp) != seen;
-                    return fingerprint ->
-                            isUnknown || own.slots().stream().anyMatch(slot -> slot.fingerprint() == fingerprint);
+                    boolean hasTag = hasAny(answer.tags(), tags, seen) || hasAny(own, tags, seen);
+                    return fingerprint -> isUnknown
+                            || hasTag
+                            || own.slots().stream().anyMatch(slot -> slot.fingerprint() == fingerprint);
                 })
                 .exceptionallyCompose(failure -> noteIfTooOld(failure) ? all : CompletableFuture.failedFuture(failure));
+    }
+
+    private static boolean hasAny(Invalidated invalidated, Tags tags, long seen) {
+        for (var tag : tags) {
+            if (invalidated.all() > seen
+                    || invalidated.slots().stream().anyMatch(slot -> slot.fingerprint() == tag.fingerprint())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether the cluster was below format level 4 a few seconds ago. */

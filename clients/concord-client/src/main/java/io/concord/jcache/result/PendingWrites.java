@@ -71,9 +71,15 @@ final class PendingWrites {
 
     /** Completes when a read of the entry can no longer return a value that this instance has changed. */
     CompletionStage<?> beforeRead(Scope entry) {
-        return CompletableFuture.allOf(
-                        underWay.getOrDefault(entry, Stages.DONE), underWay.getOrDefault(Scope.ALL, Stages.DONE))
-                .thenCompose(ended -> resendEvictions());
+        return writesEnded(entry).thenCompose(ended -> resendEvictions());
+    }
+
+    /** Like {@link #writesEnded()}, for the writes that concern a scope. */
+    CompletionStage<?> writesEnded(Scope scope) {
+        return scope instanceof Scope.One
+                ? CompletableFuture.allOf(
+                        underWay.getOrDefault(scope, Stages.DONE), underWay.getOrDefault(Scope.ALL, Stages.DONE))
+                : writesEnded();
     }
 
     /** Completes when the writes that have begun so far have ended, with or without success. */
@@ -87,7 +93,7 @@ final class PendingWrites {
 
     /** Only for {@link EvictionRetries}, which takes its own lock first. */
     synchronized void remember(Scope scope) {
-        var covered = failed.size() >= FAILED_MAX || failed.containsKey(Scope.ALL);
+        var covered = (failed.size() >= FAILED_MAX && !failed.containsKey(scope)) || failed.containsKey(Scope.ALL);
         if (covered) {
             // A clear does not replace the eviction of a tag, which concerns other caches, too.
             failed.keySet().removeIf(Scope.One.class::isInstance);

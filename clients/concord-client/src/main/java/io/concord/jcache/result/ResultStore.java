@@ -10,13 +10,42 @@ public interface ResultStore {
     /** Returns the stamp for a load that begins now; 0 if the cluster has no stamps. */
     long stamp();
 
-    /** Returns whether the caller of a load may continue before its value is stored. */
-    boolean fillsInBackground();
+    /** Returns the stamp for a load whose data can be as old as this {@link System#nanoTime}. */
+    long stampAt(long nanos);
 
-    /** Returns whether all instances get the value of a put. Otherwise they load the entry, as after an eviction. */
-    default boolean sharesPuts() {
+    /** Returns the stamp at which this client has created the cache, or 0. The cluster counts that as a change, but none came before. */
+    default long createdStamp() {
+        return 0;
+    }
+
+    /** Completes when {@link #stamp} includes the changes that a read has just seen. Never fails. */
+    default CompletionStage<?> afterMiss() {
+        return Stages.DONE;
+    }
+
+    /** Completes when a request starts on the calling thread. Never fails. */
+    default CompletionStage<?> whenOpen() {
+        return Stages.DONE;
+    }
+
+    /** Is equal for the stores whose writes can share a batch. */
+    Object connection();
+
+    /** Runs a step. Completes when its writes have ended, with whether the cluster has applied them at one instant. */
+    CompletionStage<Boolean> atomically(Runnable step);
+
+    /** Returns false if each change must act at once and exactly once, as a cache's writer demands. */
+    default boolean allowsDelay() {
         return true;
     }
+
+    /** Returns whether the application accepts that entries go without its asking. */
+    default boolean mayLoseEntries() {
+        return true;
+    }
+
+    /** Returns whether the caller of a load may continue before its value is stored. */
+    boolean fillsInBackground();
 
     /** Returns whether reads answer from memory during an outage, and loaded values are kept. */
     default boolean servesStale() {
@@ -55,6 +84,11 @@ public interface ResultStore {
         /** Is equal only for slots of equal keys, which can share a load. */
         default Object identity() {
             return scope();
+        }
+
+        /** Returns whether each equal key has the same scope. */
+        default boolean isExact() {
+            return true;
         }
 
         /** Returns whether a read would find a local value. */
@@ -98,7 +132,11 @@ public interface ResultStore {
         /** Stores a loaded value. It replaces an existing one only with {@code replacing}. */
         CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing);
 
-        CompletionStage<Confirmation> put(Object value, Set<String> tags);
+        /** Stores a change, whatever has happened to the key before. */
+        CompletionStage<?> put(Object value, Set<String> tags);
+
+        /** Takes the value as it is now, to store it later. Throws if it cannot be stored. */
+        Held hold(Object value, Set<String> tags);
 
         CompletionStage<Boolean> remove();
     }
@@ -122,9 +160,25 @@ public interface ResultStore {
         static final FillResult NOTHING = new FillResult(false, null);
     }
 
-    /** Repeats a put if its entry is unchanged, which invalidates the loads under way. */
-    interface Confirmation {
-        /** Completes with whether the entry was unchanged. */
-        CompletionStage<Boolean> confirm();
+    /** A value for an entry, which the cache does not have yet. */
+    interface Held {
+        /** The stamp of a put that replaces whatever was before it. */
+        long ANY_TIME = -1;
+
+        long CHANGED = 0;
+
+        Set<String> tags();
+
+        /** Returns the value as a hit would; null if it cannot be read. */
+        @Nullable Object read();
+
+        /** Completes with whether neither the key nor a tag has changed after the stamp. */
+        CompletionStage<Boolean> isUnchangedSince(long stamp);
+
+        /** Evicts the key everywhere. Completes with the stamp of that eviction, or {@link #CHANGED} if it was not the first since. */
+        CompletionStage<Long> evict(long since);
+
+        /** Stores the value, unless the key has changed after the stamp of {@link #evict}. */
+        CompletionStage<?> store(long stamp);
     }
 }

@@ -12,10 +12,12 @@ enum Safeguard {
     REMEMBER_EVICTIONS,
     /** A read waits for this instance's changes of its key, and for remembered evictions. */
     EVICT_BEFORE_READ,
-    /** An eviction is repeated when its transaction ends. */
+    /** A load is as old as the oldest data that it can have read. */
+    STAMP_OF_OLDEST_DATA,
+    /** A transaction's changes are sent again when it ends. */
     EVICT_AT_END,
-    /** At the commit, an entry is removed unless it is still the one that the transaction has put. */
-    CONFIRM_AT_COMMIT,
+    /** A put is stored only if no other change of its key has come since its stamp. */
+    PUT_ONLY_UNCHANGED,
     /** A rollback removes the entries that its transaction has stored. */
     REMOVE_AT_ROLLBACK
 }

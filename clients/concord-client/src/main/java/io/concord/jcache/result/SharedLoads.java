@@ -48,12 +48,22 @@ final class SharedLoads {
 
     /** One run of a loader. */
     private final class Load {
-        final long stamp = store.stamp();
-        final long beganAt = clock.incrementAndGet();
+        final long missStamp = store.stamp();
+        final long stamp;
+
+        /** Precedes all calls if the data can be older than the load. */
+        final long beganAt;
+
         final long beganNanos = store.nanoTime();
         final CompletableFuture<Loaded> result = new CompletableFuture<>();
         volatile @Nullable Thread thread;
         boolean overtaken;
+
+        Load(ResultState.Origin origin) {
+            stamp = state.aged(missStamp, origin);
+            long now = clock.incrementAndGet();
+            beganAt = origin.oldestData().isPresent() ? -1 : now;
+        }
 
         long ageNanos() {
             return store.nanoTime() - beganNanos;
@@ -65,8 +75,8 @@ final class SharedLoads {
         this.state = state;
     }
 
-    CompletionStage<Object> readOrLoad(Slot slot, Supplier<CompletionStage<Object>> loader) {
-        var call = new Call(slot, loader);
+    CompletionStage<Object> readOrLoad(Slot slot, Supplier<CompletionStage<Object>> loader, ResultState.Origin origin) {
+        var call = new Call(slot, loader, origin);
         return call.ask().whenComplete((value, failure) -> call.end(failure == null));
     }
 
@@ -91,6 +101,7 @@ final class SharedLoads {
     private final class Call {
         private final Slot slot;
         private final Supplier<CompletionStage<Object>> loader;
+        private final ResultState.Origin origin;
         private final long id = ThreadLocalRandom.current().nextLong();
         private final long beganAt = clock.get();
         private final long sinceNanos = System.nanoTime();
@@ -100,7 +111,8 @@ final class SharedLoads {
         private boolean loaded;
         private boolean detached;
 
-        Call(Slot slot, Supplier<CompletionStage<Object>> loader) {
+        Call(Slot slot, Supplier<CompletionStage<Object>> loader, ResultState.Origin origin) {
+            this.origin = origin;
             this.slot = slot;
             this.loader = loader;
         }
@@ -154,7 +166,7 @@ final class SharedLoads {
                 askedAgain = true;
                 return ask();
             }
-            var mine = new Load();
+            var mine = new Load(origin);
             var first = other == null
                     ? underWay.computeIfAbsent(slot.identity(), free -> isLoadedSince(loadOwner) ? null : mine) == mine
                     : underWay.replace(slot.identity(), other, mine);
@@ -225,7 +237,7 @@ final class SharedLoads {
                 }
                 long sentAt = clock.incrementAndGet();
                 var trusted = state.isSettled(slot);
-                return state.awaitedFill(slot, value, load.stamp).thenApply(filled -> {
+                return state.awaitedFill(slot, value, load.missStamp, origin).thenApply(filled -> {
                     claimed &= !filled.stored();
                     return new Loaded(
                             trusted && filled.existing() != null ? filled.existing() : value,

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Helpers for operations that fail at once or later. */
 final class Stages {
@@ -25,6 +26,15 @@ final class Stages {
         return CompletableFuture.allOf(elements.stream()
                 .map(element -> DONE.thenCompose(now -> operation.apply(element)))
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Gives a future the end of another stage. */
+    static void complete(CompletableFuture<Boolean> future, @Nullable Boolean result, @Nullable Throwable failure) {
+        if (failure == null) {
+            future.complete(Boolean.TRUE.equals(result));
+        } else {
+            future.completeExceptionally(cause(failure));
+        }
     }
 
     static Throwable cause(Throwable failure) {

@@ -3,12 +3,15 @@ package io.concord.jcache.result;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -32,7 +35,7 @@ final class SimulatedCluster {
 
     private record Event(long millis, long number, Runnable task) {}
 
-    private record Stored(Object value, Set<String> tags, long revision) {}
+    private record Stored(Object value, Set<String> tags) {}
 
     private record Claim(long loader, long untilMillis) {}
 
@@ -82,7 +85,13 @@ final class SimulatedCluster {
         int counted;
         int requests;
         int latencyMillis = 4;
-        boolean sharesPuts = true;
+
+        /** How many of the next batches a recall splits. */
+        int splits;
+
+        int batches;
+        private @Nullable List<Runnable> batch;
+        private final TreeMap<Long, Long> history = new TreeMap<>(Map.of(Long.MIN_VALUE, 1L));
         private long lastArrivalMillis;
         private long known = 1;
         private final boolean coherent = random.nextBoolean();
@@ -90,8 +99,7 @@ final class SimulatedCluster {
         private <T> CompletionStage<T> send(Supplier<T> operation) {
             requests++;
             var answer = new CompletableFuture<T>();
-            lastArrivalMillis = Math.max(lastArrivalMillis, millis + random.nextInt(latencyMillis));
-            in(lastArrivalMillis - millis, () -> {
+            arrive(() -> {
                 if (millis < brokenUntilMillis) {
                     if (random.nextInt(3) == 0) {
                         Stages.of(() -> CompletableFuture.completedFuture(operation.get()));
@@ -106,10 +114,37 @@ final class SimulatedCluster {
                 long current = stamp;
                 in(random.nextInt(random.nextInt(10) == 0 ? 40 : 4), () -> {
                     known = Math.max(known, current);
+                    history.put(nanoTime(), known);
                     answer.complete(result);
                 });
             });
             return answer;
+        }
+
+        private void arrive(Runnable request) {
+            if (batch != null) {
+                batch.add(request);
+                return;
+            }
+            batches++;
+            lastArrivalMillis = Math.max(lastArrivalMillis, millis + random.nextInt(latencyMillis));
+            in(lastArrivalMillis - millis, request);
+        }
+
+        @Override
+        public CompletionStage<Boolean> atomically(Runnable step) {
+            var writes = new ArrayList<Runnable>();
+            boolean whole = splits-- <= 0;
+            batch = whole ? writes : null;
+            step.run();
+            batch = null;
+            arrive(() -> writes.forEach(Runnable::run));
+            return CompletableFuture.completedFuture(whole);
+        }
+
+        @Override
+        public Object connection() {
+            return this;
         }
 
         @Override
@@ -118,8 +153,8 @@ final class SimulatedCluster {
         }
 
         @Override
-        public boolean sharesPuts() {
-            return sharesPuts;
+        public long stampAt(long nanos) {
+            return history.lowerEntry(nanos).getValue();
         }
 
         @Override
@@ -220,32 +255,68 @@ final class SimulatedCluster {
             @Override
             public CompletionStage<FillResult> fill(Object value, Set<String> tags, long since, boolean replacing) {
                 return send(() -> {
-                    if ((!replacing && value() != null)
-                            || scopes(scope(), tags).anyMatch(scope -> invalidated.getOrDefault(scope, 0L) > since)) {
+                    if ((!replacing && value() != null) || isChanged(tags, since)) {
                         return new FillResult(false, value());
                     }
                     claims.remove(scope());
-                    entries.put(scope(), new Stored(value, tags, numbers++));
+                    entries.put(scope(), new Stored(value, tags));
                     return new FillResult(true, null);
                 });
             }
 
             @Override
-            public CompletionStage<Confirmation> put(Object value, Set<String> tags) {
+            public CompletionStage<?> put(Object value, Set<String> tags) {
+                refuseSometimes();
+                return send(() -> {
+                    invalidate(scope());
+                    entries.put(scope(), new Stored(value, tags));
+                    return true;
+                });
+            }
+
+            private void refuseSometimes() {
                 if (random.nextInt(8) == 0) {
                     throw new RefusedException("storage-full", "the store is full");
                 }
-                var entry = new Stored(value, tags, numbers++);
-                return send(() -> write(entry))
-                        .thenApply(written -> () -> send(() -> entry.equals(entries.get(scope())) && write(entry)));
             }
 
-            private boolean write(Stored entry) {
-                invalidate(scope());
-                if (sharesPuts) {
-                    entries.put(scope(), entry);
-                }
-                return true;
+            private boolean isChanged(Set<String> tags, long since) {
+                return scopes(scope(), tags).anyMatch(scope -> invalidated.getOrDefault(scope, 0L) > since);
+            }
+
+            @Override
+            public Held hold(Object value, Set<String> tags) {
+                refuseSometimes();
+                return new Held() {
+                    @Override
+                    public Set<String> tags() {
+                        return tags;
+                    }
+
+                    @Override
+                    public Object read() {
+                        return value;
+                    }
+
+                    @Override
+                    public CompletionStage<Boolean> isUnchangedSince(long since) {
+                        return send(() -> !isChanged(tags, since));
+                    }
+
+                    @Override
+                    public CompletionStage<Long> evict(long since) {
+                        return send(() -> {
+                            boolean isFirst = since == ANY_TIME || !isChanged(tags, since);
+                            invalidate(scope());
+                            return isFirst ? stamp : CHANGED;
+                        });
+                    }
+
+                    @Override
+                    public CompletionStage<?> store(long since) {
+                        return fill(value, tags, since, true);
+                    }
+                };
             }
 
             @Override

@@ -2,10 +2,12 @@ package io.concord.jcache.result;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultPolicy;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three instances of an application with cached methods over one database. A row is its version. Changes of one row do not
- * overlap, because the promise excludes racing changes. Each call checks its result against the changes that ended before it began.
+ * Three instances of an application with cached methods over one database. A row is its version, and is locked until its commit.
+ * Each call checks its result against the changes that ended before it began.
  */
 final class SimulatedShop {
     private static final int ROWS = 3;
@@ -76,6 +78,7 @@ final class SimulatedShop {
         private final ResultState state;
         private final List<Change> promised = new ArrayList<>();
         private @Nullable CacheTransaction current;
+        private OptionalLong oldestData = OptionalLong.empty();
 
         Instance(Set<Safeguard> safeguards) {
             state = new ResultState(link, this, new EvictionRetries(), safeguards);
@@ -93,7 +96,7 @@ final class SimulatedShop {
 
         @Override
         public void notStored(Throwable failure) {
-            if (!isMiss(failure)) {
+            if (!isMiss(failure) && !(failure instanceof RefusedException)) {
                 faults.add(failure.toString());
             }
         }
@@ -101,6 +104,11 @@ final class SimulatedShop {
         @Override
         public @Nullable CacheTransaction transaction() {
             return current;
+        }
+
+        @Override
+        public OptionalLong oldestData() {
+            return oldestData;
         }
 
         private <T> T within(@Nullable CacheTransaction transaction, Supplier<T> step) {
@@ -120,9 +128,25 @@ final class SimulatedShop {
                 cluster.makeRoom(row);
             } else if (choice < 20 && !locked[row]) {
                 change(row);
+            } else if (choice < 22 && !locked[row]) {
+                rollBackWithoutEviction(row);
+            } else if (choice < 30) {
+                readSnapshot(row);
             } else {
                 cacheable(row, () -> rows[row], null);
             }
+        }
+
+        /** The caller may get the old version, but no other caller. */
+        private void readSnapshot(int row) {
+            var began = OptionalLong.of(link.nanoTime());
+            int version = rows[row];
+            calls++;
+            pause().thenRun(() -> {
+                oldestData = began;
+                state.readOrLoad(link.slot(row), () -> load(version, null)).handle((value, failure) -> returned++);
+                oldestData = OptionalLong.empty();
+            });
         }
 
         private CompletionStage<?> cacheable(int row, IntSupplier database, @Nullable CacheTransaction transaction) {
@@ -131,8 +155,8 @@ final class SimulatedShop {
             var slot = link.slot(row);
             Supplier<CompletionStage<Object>> body = () -> load(database.getAsInt(), transaction);
             var result = random.nextBoolean()
-                    ? state.readOrLoad(slot, body)
-                    : state.read(slot).thenCompose(readResult -> {
+                    ? within(transaction, () -> state.readOrLoad(slot, body))
+                    : within(transaction, () -> state.read(slot)).thenCompose(readResult -> {
                         long stamp = link.stamp();
                         return readResult.value() != null
                                 ? CompletableFuture.completedFuture(readResult.value())
@@ -167,35 +191,59 @@ final class SimulatedShop {
 
         private void change(int row) {
             locked[row] = true;
-            long beganMillis = cluster.millis();
-            var transaction = random.nextBoolean() ? new CacheTransaction() : null;
+            var transaction = switch (random.nextInt(4)) {
+                case 0 -> null;
+                case 1 -> new CacheTransaction();
+                default -> CacheTransaction.collecting(null);
+            };
             var change = new Change(row, ++versions, transaction == null || random.nextInt(3) > 0);
+            long stamp = link.stamp();
+            CompletionStage<?> ended;
             if (transaction == null) {
-                rows[row] = change.version();
+                commit(change);
+                ended = pause().thenCompose(over -> announce(change, stamp));
+            } else {
+                within(transaction, () -> {
+                    transaction.write(false, () -> announce(change, stamp), stage -> {});
+                    return true;
+                });
+                ended = finish(change, transaction);
             }
-            within(transaction, () -> announce(change))
-                    .handle((done, failure) -> true)
-                    .thenCompose(announced -> transaction == null ? Stages.DONE : finish(change, transaction))
-                    .thenRun(() -> {
-                        locked[row] = false;
-                        promised.add(change);
-                        promiseToAll(change, link.brokenUntilMillis > beganMillis);
-                    });
+            promiseAfter(ended, change);
         }
 
-        private CompletionStage<?> announce(Change change) {
+        private void rollBackWithoutEviction(int row) {
+            locked[row] = true;
+            var change = new Change(row, ++versions, false);
+            promiseAfter(finish(change, CacheTransaction.collecting(null)), change);
+        }
+
+        private void promiseAfter(CompletionStage<?> ended, Change change) {
+            long beganMillis = cluster.millis();
+            ended.whenComplete((done, failure) -> {
+                promised.add(change);
+                promiseToAll(change, link.brokenUntilMillis > beganMillis);
+            });
+        }
+
+        private void commit(Change change) {
+            locked[change.row()] = false;
+            if (change.committed()) {
+                rows[change.row()] = change.version();
+            }
+        }
+
+        private CompletionStage<?> announce(Change change, long stamp) {
             return switch (random.nextInt(8)) {
                 case 0 -> state.clear();
                 case 1 -> evictTag(new Scope.Tagged("row:" + change.row()));
                 case 2, 3, 4 -> state.evict(link.slot(change.row()));
-                default -> state.put(link.slot(change.row()), change.version(), Set.of());
+                default -> state.put(link.slot(change.row()), change.version(), Set.of(), stamp);
             };
         }
 
-        private CompletionStage<?> evictTag(Scope tag) {
-            if (current != null) {
-                current.atEnd(tag, outcome -> evictTag(tag));
-            }
+        private CompletionStage<?> evictTag(Scope.Tagged tag) {
+            state.repeatTagEviction(tag.tag());
             return state.beforeTagEviction()
                     .thenCompose(ready -> link.discard(tag))
                     .exceptionally(failure -> {
@@ -204,17 +252,15 @@ final class SimulatedShop {
                     });
         }
 
-        /** Perhaps reads the uncommitted row through the cache, and ends the transaction. */
-        private CompletionStage<Boolean> finish(Change change, CacheTransaction transaction) {
+        /** Perhaps reads the uncommitted row through the cache, and ends the transaction. Others may change the row before that. */
+        private CompletionStage<?> finish(Change change, CacheTransaction transaction) {
             var read = random.nextBoolean() ? cacheable(change.row(), change::version, transaction) : Stages.DONE;
-            return read.thenCompose(done -> pause()).thenCompose(over -> {
-                if (change.committed()) {
-                    rows[change.row()] = change.version();
-                }
-                return transaction
-                        .end(change.committed() ? Outcome.COMMITTED : Outcome.ROLLED_BACK, part -> {})
-                        .handle((done, failure) -> true);
-            });
+            return read.thenRun(transaction::beforeCommit)
+                    .thenCompose(sent -> pause())
+                    .thenRun(() -> commit(change))
+                    .thenCompose(committed -> pause())
+                    .thenCompose(over ->
+                            transaction.end(change.committed() ? Outcome.COMMITTED : Outcome.ROLLED_BACK, part -> {}));
         }
 
         private void promiseToAll(Change change, boolean afterOutage) {
