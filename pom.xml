@@ -86,6 +86,7 @@
     <microprofile.version>7.1</microprofile.version>
     <microprofile-metrics.version>5.1.1</microprofile-metrics.version>
     <transaction-api.version>2.0.1</transaction-api.version>
+    <persistence-api.version>3.2.0</persistence-api.version>
     <servlet-api.version>6.1.0</servlet-api.version>
     <cache-api.version>1.1.1</cache-api.version>
     <osgi-annotations.version>1.1.2</osgi-annotations.version>
@@ -148,6 +149,8 @@
     <hibernate-6.version>6.6.53.Final</hibernate-6.version>
     <h2.version>2.5.252</h2.version>
     <postgresql.version>42.7.14</postgresql.version>
+    <mariadb.version>3.5.11</mariadb.version>
+    <hikari.version>7.0.2</hikari.version>
     <felix-framework.version>7.0.5</felix-framework.version>
     <spifly.version>1.3.7</spifly.version>
 

@@ -42,6 +42,18 @@
       <version>${transaction-api.version}</version>
       <optional>true</optional>
     </dependency>
+    <!-- Only for the age of an open EntityManager. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <version>${persistence-api.version}</version>
+      <optional>true</optional>
+    </dependency>
     <!-- The cache that ComparisonTest compares Concord with. -->
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -6,9 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.util.ClassUtils;
 
@@ -24,8 +23,9 @@ final class AsynchronousResult {
     /** A monitor would pin a virtual thread while the method runs. */
     private final ReentrantLock running = new ReentrantLock();
 
-    private final LateChanges lateChanges = new LateChanges();
     private CompletableFuture<?> writes = NO_WRITES;
+    private volatile CompletableFuture<?> underWay = NO_WRITES;
+    private Executor executor = Runnable::run;
     private @Nullable CompletableFuture<?> read;
     private boolean leavesThread;
     private @Nullable Object body;
@@ -52,10 +52,6 @@ final class AsynchronousResult {
     CompletableFuture<?> continueAfter(CompletionStage<?> stage) {
         read = MethodCall.completingWithin(call, stage);
         return read;
-    }
-
-    LateChanges lateChanges() {
-        return lateChanges;
     }
 
     /** Returns the read that Spring waits for; null if Spring calls the method directly. */
@@ -117,7 +113,6 @@ final class AsynchronousResult {
         if (body == null && thrown == null) {
             try {
                 call.snapshots().beforeBody(call.getMethod());
-                lateChanges.join(call);
                 body = call.runBody();
                 call.snapshots().afterBody();
             } catch (Throwable e) {
@@ -153,18 +148,35 @@ final class AsynchronousResult {
     }
 
     /** Delays the result until a write has ended. Its failure goes to the application's error handler. */
-    void endAfter(CompletionStage<?> write, Executor executor, BiConsumer<CacheErrorHandler, RuntimeException> report) {
+    void endAfter(CompletionStage<?> write, Executor executor, Consumer<RuntimeException> report) {
         var begun = write.toCompletableFuture();
+        var ended = begun.handle((done, failure) -> true);
+        underWay = CompletableFuture.allOf(underWay, ended);
+        this.executor = executor;
+        if (Retrievals.waitsForCluster(call) && call.isOnCallersThread()) {
+            ended.join();
+        }
         writes = CompletableFuture.allOf(
                 writes,
                 begun.handleAsync(
                         (done, failure) -> {
                             if (failure != null) {
-                                report.accept(call.aspect().getErrorHandler(), Stages.unchecked(Stages.cause(failure)));
+                                report.accept(Stages.unchecked(Stages.cause(failure)));
                             }
                             return true;
                         },
                         begun.isDone() ? Runnable::run : withContext(executor)));
+    }
+
+    /** Delays the result until the changes were repeated. Returns the end of all writes so far, which never fails. */
+    CompletionStage<?> afterWrites(CompletionStage<?> repeated) {
+        endAfter(repeated, executor, failure -> {});
+        return underWay;
+    }
+
+    /** Waits for the changes of a method that has thrown, because it has no result that could wait. */
+    void awaitWrites() {
+        underWay.join();
     }
 
     /** Synchronized, because the body and the caller's publisher can end on different threads. */

@@ -8,14 +8,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 /** Answers questions about the annotations of a called method. */
@@ -44,6 +47,32 @@ final class CachedMethod {
 
     static boolean isSync(MethodCall call) {
         return operations(call).stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
+    }
+
+    /** Returns whether the application may have code between Spring and the caches. Such code may handle their failures. */
+    static boolean mayHaveDecorator(MethodCall call) {
+        if (!(call.aspect() instanceof CacheAspectSupport spring)) {
+            return false;
+        }
+        var beans = call.beans();
+        return operations(call).stream().anyMatch(each -> {
+            var name = each.getCacheResolver().isEmpty() ? each.getCacheManager() : each.getCacheResolver();
+            return !returnsConcordsCaches(
+                    name.isEmpty()
+                            ? spring.getCacheResolver()
+                            : beans != null && beans.containsBean(name) ? beans.getBean(name) : null);
+        });
+    }
+
+    private static boolean returnsConcordsCaches(@Nullable Object source) {
+        if (source instanceof AbstractCacheResolver resolver) {
+            var resolve =
+                    ClassUtils.getMethod(source.getClass(), "resolveCaches", CacheOperationInvocationContext.class);
+            return resolve.getDeclaringClass() == AbstractCacheResolver.class
+                    && returnsConcordsCaches(resolver.getCacheManager());
+        }
+        return source != null
+                && (source.getClass() == ConcordCacheManager.class || source.getClass() == ConcordJCacheManager.class);
     }
 
     /** Returns the positions of the arguments that the key expression of a load mentions. */

@@ -1,8 +1,11 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.spring.ConcordSpringCache.Write;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
@@ -22,44 +25,57 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
         this.failing = failing;
     }
 
+    private static boolean delays() {
+        return DatabaseWork.transaction() != null && Transactions.isManagedBySpring();
+    }
+
     @Override
     public void put(Object key, @Nullable Object value) {
-        afterCommit("a put", cache.preparePut(key, value), eviction(key));
+        if (delays()) {
+            var put = cache.preparePut(key, value);
+            afterCommit("a put", () -> put, eviction(key));
+        } else {
+            cache.put(key, value);
+        }
     }
 
     @Override
     public void evict(Object key) {
-        var eviction = eviction(key);
-        afterCommit("an eviction", eviction, eviction);
+        if (delays()) {
+            var eviction = eviction(key);
+            afterCommit("an eviction", eviction, eviction);
+        } else {
+            cache.evict(key);
+        }
     }
 
     /** Returns the eviction of the key as it is now. */
-    private Runnable eviction(Object key) {
+    private Supplier<Write> eviction(Object key) {
         var snapshot = cache.results().snapshotKey(key);
-        return () -> cache.evict(Objects.requireNonNullElse(snapshot.get(), key));
+        return () -> cache.prepareEvict(Objects.requireNonNullElse(snapshot.get(), key));
     }
 
     @Override
     public void clear() {
-        afterCommit("a clear", cache::clear, cache::clear);
+        if (delays()) {
+            afterCommit("a clear", cache::prepareClear, cache::prepareClear);
+        } else {
+            cache.clear();
+        }
     }
 
-    private void afterCommit(String what, Runnable change, Runnable ifUnknown) {
-        var transaction = FailurePolicy.currentTransaction();
-        if (transaction == null || !Transactions.isManagedBySpring()) {
-            change.run();
-            return;
-        }
-        transaction.atEnd(new Object(), outcome -> {
-            try {
-                if (outcome != Outcome.ROLLED_BACK) {
-                    (outcome == Outcome.COMMITTED ? change : ifUnknown).run();
-                }
-            } catch (RuntimeException e) {
-                if (failing) {
-                    throw e;
-                }
-                cache.failedAfterCommit(what, e);
+    private void afterCommit(String what, Supplier<Write> change, Supplier<Write> ifUnknown) {
+        var transaction = Objects.requireNonNull(DatabaseWork.transaction());
+        // An outer transaction repeats the change itself.
+        var isDue = new AtomicBoolean(true);
+        transaction.atEnd(isDue, outcome -> {
+            if (outcome != Outcome.ROLLED_BACK && isDue.getAndSet(false)) {
+                cache.write(transaction, (outcome == Outcome.COMMITTED ? change : ifUnknown).get(), failure -> {
+                    if (failing) {
+                        throw failure;
+                    }
+                    cache.failedAfterCommit(what, failure);
+                });
             }
             return CompletableFuture.completedFuture(outcome);
         });

@@ -30,7 +30,8 @@ import org.springframework.cache.transaction.AbstractTransactionSupportingCacheM
 
 /**
  * A Spring cache manager whose caches are stored in a Concord cluster. Each cache is the namespace of the same name. Caches are
- * created on first use, unless the builder restricts the manager to named caches. Only the use of a cache waits for the cluster.
+ * created on first use, unless the builder restricts the manager to named caches. If the
+ * application has transactions, its start waits for the cluster, at most two seconds. Otherwise only the use of a cache does.
  *
  * <p>As a bean of a Spring context, the manager needs no further calls. Elsewhere, call {@link #afterPropertiesSet} to create the
  * named caches, and {@link #destroy} to close the client; entries stay in the cluster.
@@ -109,9 +110,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     public void afterSingletonsInstantiated() {
         if (beans instanceof ConfigurableListableBeanFactory all) {
             ConcordCachePostProcessor.surroundAll(all);
-            if (FailurePolicy.HAS_TRANSACTIONS && Transactions.HAS_JTA) {
-                JtaTransactions.watchAll(all);
-            }
+            DatabaseWork.prepare(all, () -> getCacheManager().unwrap(ConcordCaches.class));
         }
     }
 
@@ -183,7 +182,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
      * @param tag 1 to 128 bytes of UTF-8
      */
     public void evictTag(String tag) {
-        var transaction = FailurePolicy.currentTransaction();
+        var transaction = DatabaseWork.transaction();
         if (transaction != null && isTransactionAware() && Transactions.isManagedBySpring()) {
             evictAtEnd(transaction, tag, false);
         } else {
@@ -196,12 +195,15 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
      * entries.
      */
     public long invalidateTag(String tag) {
-        var transaction = FailurePolicy.currentTransaction();
-        if (transaction != null) {
+        var transaction = DatabaseWork.transaction();
+        ConcordCaches.requireTags(List.of(tag));
+        if (transaction != null && opened.isEmpty() && !transaction.isEnding()) {
             evictAtEnd(transaction, tag, true);
         }
-        opened.values().forEach(ConcordSpringCache::forgetMiss);
-        ConcordCaches.requireTags(List.of(tag));
+        for (var cache : opened.values()) {
+            cache.forgetMiss();
+            cache.results().repeatTagEviction(tag);
+        }
         // Only an open cache can remember the eviction.
         var lenient = !opened.isEmpty() && worksWithoutCluster();
         if (lenient && outage.isPresent()) {

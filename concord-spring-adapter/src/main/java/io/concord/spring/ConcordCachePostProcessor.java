@@ -15,6 +15,8 @@ import org.springframework.aop.support.AbstractBeanFactoryPointcutAdvisor;
 import org.springframework.aop.support.AbstractGenericPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
@@ -28,22 +30,25 @@ import org.springframework.util.function.SingletonSupplier;
  * {@link ConcordCacheManager} is a bean itself.
  */
 public final class ConcordCachePostProcessor
-        implements DestructionAwareBeanPostProcessor, PriorityOrdered, BeanFactoryAware {
+        implements SmartInitializingSingleton, DestructionAwareBeanPostProcessor, PriorityOrdered, BeanFactoryAware {
     /** By the name of the bean. Spring destroys the original bean, not its replacement. */
     private final Map<String, ConcordJCacheManager> replacements = new ConcurrentHashMap<>();
 
     private @Nullable BeanFactory beans;
 
     /** Spring's cache interceptor within a {@link MethodCall}. */
-    private record Surrounded(SingletonSupplier<Object> advice, CallerContext context) implements MethodInterceptor {
+    private record Surrounded(
+            SingletonSupplier<Object> advice,
+            CallerContext context,
+            @Nullable BeanFactory beans) implements MethodInterceptor {
         Surrounded(Supplier<Object> advice, @Nullable BeanFactory beans) {
-            this(SingletonSupplier.of(advice), new CallerContext(beans));
+            this(SingletonSupplier.of(advice), new CallerContext(beans), beans);
         }
 
         @Override
         public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
             var spring = advice.obtain();
-            return new MethodCall(invocation, (AbstractCacheInvoker) spring, context)
+            return new MethodCall(invocation, (AbstractCacheInvoker) spring, context, beans)
                     .intercept((MethodInterceptor) spring);
         }
     }
@@ -63,9 +68,7 @@ public final class ConcordCachePostProcessor
         if (bean instanceof Advisor advisor) {
             surround(advisor, beans);
         }
-        if (FailurePolicy.HAS_TRANSACTIONS && Transactions.HAS_JTA) {
-            JtaTransactions.watch(bean);
-        }
+        DatabaseWork.watch(bean);
         if (bean instanceof JCacheCacheManager given
                 && given.getClass() == JCacheCacheManager.class
                 && given.getCacheManager() instanceof ConcordCaches caches) {
@@ -76,6 +79,13 @@ public final class ConcordCachePostProcessor
             return manager;
         }
         return bean;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (beans instanceof ConfigurableBeanFactory all) {
+            replacements.values().forEach(manager -> DatabaseWork.prepare(all, manager::caches));
+        }
     }
 
     /** Covers the proxies of factory beans, whose advisors are no beans. */

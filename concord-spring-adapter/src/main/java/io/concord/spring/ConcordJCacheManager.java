@@ -6,6 +6,7 @@ import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.Outage;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +36,10 @@ public class ConcordJCacheManager extends JCacheCacheManager {
     /** Returns the caches that are open now. */
     public List<ConcordSpringCache> getConcordCaches() {
         return List.copyOf(opened.values());
+    }
+
+    ConcordCaches caches() {
+        return Objects.requireNonNull(getCacheManager()).unwrap(ConcordCaches.class);
     }
 
     void flush() {

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.Outage;
@@ -11,9 +12,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 
 /**
@@ -34,6 +37,8 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
  * docs/caches/local-caches.md}.
  */
 public class ConcordSpringCache extends AbstractValueAdaptingCache {
+    private static final CacheErrorHandler THROWING = new SimpleCacheErrorHandler();
+
     private final ConcordCache<Object, Object> cache;
     private final CacheSettings settings;
     private final FailurePolicy policy;
@@ -43,6 +48,9 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     private final Puts puts;
     private final UnwrappedAdvice unwrapped = new UnwrappedAdvice();
     private final DirectMisses directMisses = new DirectMisses();
+
+    /** A write that is ready to start. Only a load is no change. */
+    record Write(boolean isLoad, Supplier<CompletionStage<?>> start) {}
 
     /** Carries the exception of a loader to all callers that wait for it. */
     private static final class LoadFailure extends RuntimeException {
@@ -65,7 +73,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         this.results = cache.results(policy);
         this.continuations = given.continuations();
         this.puts = new Puts(this, results, policy, directMisses);
-        this.retrievals = new Retrievals(this, results, policy, continuations);
+        this.retrievals = new Retrievals(this, results, continuations);
     }
 
     @Override
@@ -109,6 +117,13 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     final CachedResults results() {
         return results;
+    }
+
+    /** Waits for a recent stamp, so that a put does not take an old change for a race. */
+    final void refreshStamp() {
+        if (settings.awaitWrites()) {
+            results.refreshStamp().toCompletableFuture().join();
+        }
     }
 
     /** Makes this thread's next put a change, because it follows the thread's own eviction. */
@@ -204,17 +219,15 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
      */
     @Override
     public void put(Object key, @Nullable Object value) {
-        preparePut(key, value, false).run();
+        write(
+                puts.prepare(key, value, false),
+                false,
+                (handler, failure) -> handler.handleCachePutError(failure, this, key, value));
     }
 
-    /** Decides now whether a put is a load or a change. A delayed put stores the key and the value as they are now. */
-    final Runnable preparePut(Object key, @Nullable Object value) {
-        return preparePut(key, value, FailurePolicy.currentTransaction() != null);
-    }
-
-    private Runnable preparePut(Object key, @Nullable Object value, boolean delayed) {
-        var write = puts.prepare(key, value, delayed);
-        return () -> finish(write, false, (handler, failure) -> handler.handleCachePutError(failure, this, key, value));
+    /** Decides now whether a put is a load or a change. It stores the key and the value as they are now. */
+    final Write preparePut(Object key, @Nullable Object value) {
+        return puts.prepare(key, value, true);
     }
 
     final Object storable(Object key, @Nullable Object value) {
@@ -233,19 +246,14 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     public void putTagged(Object key, @Nullable Object value, Set<String> tags) {
         directMisses.take(key);
         var stored = storable(key, value);
-        Stages.await(
-                policy.awaited(policy.isRollbackOnly() ? results.evict(key) : results.put(key, stored, tags), false));
+        Stages.await(policy.awaited(results.put(key, stored, tags), false));
     }
 
     /** Fails while the cluster is unavailable, whatever the settings: only the cluster can tell that no other value is stored. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         directMisses.take(key);
-        var existing = Stages.await(results.putIfAbsent(key, toStoreValue(value)));
-        if (existing == null && policy.isRollbackOnly()) {
-            evictIfPresent(key);
-        }
-        return toValueWrapper(existing);
+        return toValueWrapper(Stages.await(results.putIfAbsent(key, toStoreValue(value))));
     }
 
     @Override
@@ -269,31 +277,84 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return removeAll(true);
     }
 
-    private boolean remove(Object key, boolean immediately) {
+    private boolean remove(Object key, boolean atOnce) {
+        return write(
+                prepareEvict(key), atOnce, (handler, failure) -> handler.handleCacheEvictError(failure, this, key));
+    }
+
+    private boolean removeAll(boolean atOnce) {
+        return write(prepareClear(), atOnce, (handler, failure) -> handler.handleCacheClearError(failure, this));
+    }
+
+    final Write prepareEvict(Object key) {
         directMisses.take(key);
-        return finish(
-                () -> results.evict(key),
-                immediately,
-                (handler, failure) -> handler.handleCacheEvictError(failure, this, key));
+        return new Write(false, () -> results.evict(key));
     }
 
-    private boolean removeAll(boolean immediately) {
+    final Write prepareClear() {
         forgetMiss();
-        return finish(results::clear, immediately, (handler, failure) -> handler.handleCacheClearError(failure, this));
+        return new Write(false, results::clear);
     }
 
-    /** Waits for a write as the settings say. For an asynchronous method, its result waits, and gets the failure. */
-    private boolean finish(
-            Supplier<CompletionStage<?>> write,
-            boolean immediately,
-            BiConsumer<CacheErrorHandler, RuntimeException> report) {
-        Supplier<CompletionStage<Boolean>> start = () -> policy.awaited(write.get(), immediately);
+    /** Starts a write at the end of a transaction. */
+    final void write(CacheTransaction ending, Write write, Consumer<RuntimeException> failed) {
+        Consumer<CompletionStage<?>> waiting = stage -> await(stage, failed);
+        ending.write(
+                false,
+                () -> CompletableFuture.completedFuture(write)
+                        .thenCompose(due -> due.start().get()),
+                waiting);
+    }
+
+    /**
+     * Starts a write, or leaves it to the next batch of its call or transaction. Waits for it as the settings say. Returns whether it
+     * is known to have found an entry.
+     *
+     * @param report gets a failure that this method cannot throw any more
+     */
+    private boolean write(Write write, boolean atOnce, BiConsumer<CacheErrorHandler, RuntimeException> report) {
         var call = MethodCall.current();
-        // The end of a transaction repeats its changes together.
-        if (call == null || (!call.isAsynchronous() && FailurePolicy.currentTransaction() != null)) {
-            return Stages.await(start.get());
+        Consumer<RuntimeException> failed =
+                failure -> report.accept(call == null ? THROWING : call.aspect().getErrorHandler(), failure);
+        var transaction =
+                write.isLoad() ? null : call == null ? DatabaseWork.transaction() : call.transactionOfChange();
+        if (transaction == null) {
+            boolean found = awaitNow(write.start().get(), call, atOnce, failed);
+            if (!write.isLoad()) {
+                DatabaseWork.noteStep();
+            }
+            return found;
         }
-        var blocks = call.isAsynchronous() && Retrievals.waitsForCluster(call);
-        return call.changes().run(new CallChanges.Write(start, blocks, continuations, report), immediately);
+        var found = new CompletableFuture<Boolean>();
+        boolean cannotWait =
+                atOnce || DatabaseWork.hasCommittedParts() || (call != null && CachedMethod.mayHaveDecorator(call));
+        transaction.write(cannotWait, write.start(), stage -> {
+            if (!found.isDone()) {
+                found.complete(awaitNow(stage, call, atOnce, failed));
+            } else if (call == null || !call.isReplaying()) {
+                await(stage, failed);
+            }
+        });
+        found.complete(false);
+        return found.join();
+    }
+
+    /** For an asynchronous method, its result waits, and gets the failure. */
+    private boolean awaitNow(
+            CompletionStage<?> write, @Nullable MethodCall call, boolean always, Consumer<RuntimeException> failed) {
+        var awaited = policy.awaited(write, always);
+        if (call != null && call.isAsynchronous()) {
+            call.asynchronous().endAfter(awaited, continuations, failed);
+            return false;
+        }
+        return (call == null || !call.isReplaying()) && Stages.await(awaited);
+    }
+
+    private void await(CompletionStage<?> write, Consumer<RuntimeException> failed) {
+        try {
+            Stages.await(policy.awaited(write, false));
+        } catch (RuntimeException e) {
+            failed.accept(e);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -65,6 +66,7 @@ final class DelayedPuts implements TransactionSynchronization {
         if (entered) {
             entered = false;
             MethodCall.enter(before);
+            Objects.requireNonNull(call).settleChanges();
         }
     }
 }

@@ -12,6 +12,7 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +20,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.cache.integration.CacheWriterException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
-import org.springframework.util.ClassUtils;
 
 /**
  * Applies the settings of one cache to its failures, and decides whether a caller waits for a write.
@@ -29,9 +29,6 @@ import org.springframework.util.ClassUtils;
  */
 final class FailurePolicy implements ResultPolicy {
     private static final System.Logger LOG = System.getLogger(FailurePolicy.class.getName());
-    static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
-            "org.springframework.transaction.support.TransactionSynchronization", FailurePolicy.class.getClassLoader());
-
     final SkippedOperations unsupportedKeys;
     final SkippedOperations unstoredResults;
     final AtomicLong failuresAfterCommit = new AtomicLong();
@@ -51,10 +48,6 @@ final class FailurePolicy implements ResultPolicy {
         this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
     }
 
-    static @Nullable CacheTransaction currentTransaction() {
-        return HAS_TRANSACTIONS ? Transactions.current() : null;
-    }
-
     @Override
     public Optional<ResultMode> mode() {
         return Optional.of(mode);
@@ -62,14 +55,14 @@ final class FailurePolicy implements ResultPolicy {
 
     @Override
     public @Nullable CacheTransaction transaction() {
-        var ofThread = currentTransaction();
         var call = MethodCall.current();
-        return ofThread == null && call != null && call.isAsynchronous() ? call.work() : ofThread;
+        return call == null ? DatabaseWork.transaction() : call.transaction();
     }
 
     @Override
-    public boolean isRollbackOnly() {
-        return HAS_TRANSACTIONS && Transactions.isOuterRollbackOnly();
+    public OptionalLong oldestData() {
+        var call = MethodCall.current();
+        return call == null ? DatabaseWork.oldestData() : call.oldestData();
     }
 
     @Override
@@ -153,7 +146,7 @@ final class FailurePolicy implements ResultPolicy {
         LOG.log(
                 Level.WARNING,
                 "cache '" + name + "': " + what
-                        + " failed after the transaction had ended; the cache may hold an old value",
+                        + " failed after its call or transaction had ended; the cache may hold an old value",
                 Stages.cause(failure));
     }
 

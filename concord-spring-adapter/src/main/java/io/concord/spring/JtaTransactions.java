@@ -2,6 +2,7 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.DataAge;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -14,8 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.jta.JtaTransactionManager;
 
 /** Ends a {@link CacheTransaction} with a JTA transaction that Spring has not begun. Loaded only if spring-tx and JTA are present. */
@@ -26,7 +25,8 @@ final class JtaTransactions implements Synchronization {
     private static final List<WeakReference<JtaTransactionManager>> MANAGERS = new CopyOnWriteArrayList<>();
     private static final Map<Object, JtaTransactions> JOINED = new ConcurrentHashMap<>();
 
-    private final CacheTransaction work = new CacheTransaction();
+    final CacheTransaction changes = CacheTransaction.collecting(null);
+    final long beganNanos = DataAge.ofUnseenStart();
     private final Object key;
     private volatile boolean ended;
 
@@ -36,13 +36,6 @@ final class JtaTransactions implements Synchronization {
 
     private JtaTransactions(Object key) {
         this.key = key;
-    }
-
-    /** Finds the transaction managers of a context and its parents. */
-    static void watchAll(ListableBeanFactory beans) {
-        BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, JtaTransactionManager.class, false, false)
-                .values()
-                .forEach(JtaTransactions::watch);
     }
 
     /** Ignores a bean that is no JTA transaction manager. */
@@ -56,13 +49,13 @@ final class JtaTransactions implements Synchronization {
     }
 
     /** Returns the transaction of this thread; null if it has none, or if it is too late to join it. */
-    static @Nullable CacheTransaction current() {
+    static @Nullable JtaTransactions current() {
         for (var known : MANAGERS) {
             var manager = known.get();
             try {
-                var work = manager == null ? null : current(manager);
-                if (work != null) {
-                    return work;
+                var joined = manager == null ? null : current(manager);
+                if (joined != null) {
+                    return joined;
                 }
             } catch (RollbackException | SystemException | IllegalStateException e) {
                 LOG.log(Level.DEBUG, "The caches cannot join the JTA transaction", e);
@@ -71,7 +64,7 @@ final class JtaTransactions implements Synchronization {
         return null;
     }
 
-    private static @Nullable CacheTransaction current(JtaTransactionManager spring)
+    private static @Nullable JtaTransactions current(JtaTransactionManager spring)
             throws RollbackException, SystemException {
         var registry = spring.getTransactionSynchronizationRegistry();
         if (registry != null) {
@@ -114,7 +107,7 @@ final class JtaTransactions implements Synchronization {
         return status == Status.STATUS_ACTIVE || status == Status.STATUS_MARKED_ROLLBACK;
     }
 
-    private static @Nullable CacheTransaction join(Object key, Registry registry)
+    private static @Nullable JtaTransactions join(Object key, Registry registry)
             throws RollbackException, SystemException {
         var joined = JOINED.get(key);
         if (joined == null) {
@@ -127,19 +120,23 @@ final class JtaTransactions implements Synchronization {
             JOINED.remove(key);
             return null;
         }
-        return joined.work;
+        return joined;
     }
 
+    /** A failure rolls the transaction back. */
     @Override
-    public void beforeCompletion() {}
+    public void beforeCompletion() {
+        changes.beforeCommit();
+    }
 
     /** A rollback counts as unknown, because some of the work has already run for Spring's early commit. */
     @Override
     public void afterCompletion(int status) {
         ended = true;
         JOINED.remove(key);
-        work.end(status == Status.STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN, CompletableFuture::join)
+        changes.end(status == Status.STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN, CompletableFuture::join)
                 .toCompletableFuture()
                 .join();
+        DataAge.noteEnd();
     }
 }

@@ -2,17 +2,22 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.DataAge;
+import io.concord.jcache.api.Outage;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.util.ObjectUtils;
@@ -27,15 +32,19 @@ final class MethodCall implements MethodInvocation {
     private final MethodInvocation invocation;
     private final AbstractCacheInvoker aspect;
     private final CallerContext context;
+    private final @Nullable BeanFactory beans;
     private final Thread caller = Thread.currentThread();
 
     // The steps of a call follow each other, even if they change threads.
     private @Nullable List<Miss> misses;
-    private @Nullable CacheTransaction work;
+    private volatile @Nullable CacheTransaction changes;
+    private volatile @Nullable CacheTransaction joined;
+    private volatile @Nullable OptionalLong oldestData;
+    private OptionalLong bodyBegan = OptionalLong.empty();
+    private boolean replaying;
     private @Nullable DelayedPuts delayed;
     private @Nullable CallSnapshots snapshots;
     private @Nullable AsynchronousResult result;
-    private @Nullable CallChanges changes;
     private @Nullable Returned bodyResult;
     private @Nullable Supplier<@Nullable ConcordSpringCache> resolved;
     private int puts;
@@ -48,10 +57,15 @@ final class MethodCall implements MethodInvocation {
     /** A read of this call that returned no value. The snapshot is that of the key. */
     record Miss(ConcordSpringCache cache, Object key, Supplier<@Nullable Object> snapshot, long stamp) {}
 
-    MethodCall(MethodInvocation invocation, AbstractCacheInvoker aspect, CallerContext context) {
+    MethodCall(
+            MethodInvocation invocation,
+            AbstractCacheInvoker aspect,
+            CallerContext context,
+            @Nullable BeanFactory beans) {
         this.invocation = invocation;
         this.aspect = aspect;
         this.context = context;
+        this.beans = beans;
     }
 
     static @Nullable MethodCall current() {
@@ -105,11 +119,10 @@ final class MethodCall implements MethodInvocation {
         try {
             returned = interceptor.invoke(this);
         } catch (Throwable e) {
-            if (changes != null) {
-                if (bodyResult != null) {
-                    changes.replayIfInterrupted(interceptor, e);
-                }
-                changes.await();
+            if (bodyResult != null && Outage.isUnavailable(e)) {
+                replay(interceptor, e);
+            } else if (result != null) {
+                result.awaitWrites();
             }
             throw e;
         } finally {
@@ -122,10 +135,26 @@ final class MethodCall implements MethodInvocation {
         return result == null || returned == null ? returned : result.toCaller(returned);
     }
 
+    /** Spring skips the remaining changes after a failure. So its interceptor runs again, without the body and without waiting. */
+    private void replay(MethodInterceptor interceptor, Throwable outage) {
+        replaying = true;
+        try {
+            interceptor.invoke(this);
+        } catch (Throwable e) {
+            if (e != outage) {
+                outage.addSuppressed(e);
+            }
+        }
+    }
+
+    boolean isReplaying() {
+        return replaying;
+    }
+
     /** Runs the body of the method. */
     @Override
     public @Nullable Object proceed() throws Throwable {
-        if (bodyResult != null && changes != null && changes.isReplaying()) {
+        if (bodyResult != null && replaying) {
             return bodyResult.value();
         }
         settleChanges();
@@ -144,6 +173,12 @@ final class MethodCall implements MethodInvocation {
     }
 
     @Nullable Object runBody() throws Throwable {
+        if (isAsynchronous()) {
+            joined = DatabaseWork.transaction();
+        }
+        if (misses == null) {
+            beginChange();
+        }
         var before = enter(null);
         try {
             return storesResult() ? LoadingThreads.during(invocation::proceed) : invocation.proceed();
@@ -152,9 +187,38 @@ final class MethodCall implements MethodInvocation {
         }
     }
 
+    /** Notes the time from which a change of the key by others keeps this call's put from being stored. */
+    private void beginChange() {
+        if (oldestData().isEmpty() && CachedMethod.hasCachePut(this)) {
+            var cache = resolved == null ? null : resolved.get();
+            if (cache != null && (!isAsynchronous() || CachedMethod.isOfAsync(this))) {
+                cache.refreshStamp();
+            }
+        }
+        bodyBegan = OptionalLong.of(System.nanoTime());
+    }
+
+    /** Returns the {@link System#nanoTime} from which the value of a put dates; empty before the body. */
+    OptionalLong ageOfPut() {
+        return bodyBegan.isEmpty()
+                ? bodyBegan
+                : OptionalLong.of(
+                        DataAge.older(bodyBegan.getAsLong(), oldestData().orElse(bodyBegan.getAsLong())));
+    }
+
+    /** Remembers the answer for the caller's thread, because a result can complete on another one. */
+    OptionalLong oldestData() {
+        var known = oldestData;
+        if (known == null) {
+            known = isOnCallersThread() ? DatabaseWork.oldestData() : OptionalLong.empty();
+            oldestData = known;
+        }
+        return known;
+    }
+
     /** Marks the beginning of the puts, which a decorator may delay until the caller's commit. */
     void beforePuts(@Nullable Object value) {
-        if (FailurePolicy.HAS_TRANSACTIONS
+        if (DatabaseWork.HAS_TRANSACTIONS
                 && isOnCallersThread()
                 && (misses != null || CachedMethod.hasCachePut(this))) {
             delayed = DelayedPuts.begin(value);
@@ -179,6 +243,10 @@ final class MethodCall implements MethodInvocation {
         return aspect;
     }
 
+    @Nullable BeanFactory beans() {
+        return beans;
+    }
+
     AsynchronousResult asynchronous() {
         if (result == null) {
             result = new AsynchronousResult(this, context);
@@ -190,16 +258,46 @@ final class MethodCall implements MethodInvocation {
         return misses != null || CachedMethod.isSync(this) || CachedMethod.hasCachePut(this);
     }
 
-    CallChanges changes() {
+    /** Returns the transaction of the call; without one, the call's own changes. Null if a synchronous call has none so far. */
+    @Nullable CacheTransaction transaction() {
+        var transaction = joined != null ? joined : DatabaseWork.transaction();
+        return transaction != null ? transaction : isAsynchronous() ? ownChanges() : changes;
+    }
+
+    /** Like {@link #transaction}, for a change. */
+    CacheTransaction transactionOfChange() {
+        return Objects.requireNonNullElseGet(transaction(), this::ownChanges);
+    }
+
+    /** The changes of an asynchronous call act at once. Only a subscription tells whether it has a reactive transaction. */
+    private synchronized CacheTransaction ownChanges() {
         if (changes == null) {
-            changes = new CallChanges(this);
+            changes = isAsynchronous() ? new CacheTransaction() : CacheTransaction.collecting(null);
         }
         return changes;
     }
 
-    /** Runs before a load takes its stamp, before the body, and at the end. Returns null if the call has changed nothing. */
+    /** Returns the changes that a reactive transaction must send again. */
+    CacheTransaction joinReactive(long beganNanos) {
+        oldestData = OptionalLong.of(DataAge.older(beganNanos, oldestData().orElse(beganNanos)));
+        return ownChanges();
+    }
+
+    /** Sends the changes so far: before a load takes its stamp, before the body, and at the end. Returns null if there are none. */
     @Nullable CompletionStage<?> settleChanges() {
-        return changes == null ? null : changes.settle();
+        var own = changes;
+        if (own == null || own.size() == 0) {
+            return null;
+        }
+        if (isAsynchronous()) {
+            return asynchronous().afterWrites(own.settle());
+        }
+        var repeated = own.settle();
+        if (!replaying) {
+            Stages.await(repeated);
+        }
+        DatabaseWork.noteStep();
+        return repeated;
     }
 
     CallSnapshots snapshots() {
@@ -241,22 +339,12 @@ final class MethodCall implements MethodInvocation {
         return aspect instanceof CacheAspectSupport && AsynchronousResult.isReturnedBy(getMethod());
     }
 
-    /**
-     * Returns this call's work for the end of a reactive transaction. Only a subscription tells whether there is one, and an eviction
-     * can come before that.
-     */
-    synchronized CacheTransaction work() {
-        if (work == null) {
-            work = new CacheTransaction();
-        }
-        return work;
-    }
-
     void missed(Miss miss) {
         if (misses == null) {
             misses = new ArrayList<>(1);
         }
         misses.add(miss);
+        oldestData();
         missedNanos = System.nanoTime();
     }
 

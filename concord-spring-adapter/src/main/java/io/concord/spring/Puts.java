@@ -12,10 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns Spring's put into a load or a change, with the key of the call and the value that the method has returned. */
 record Puts(ConcordSpringCache cache, CachedResults results, FailurePolicy policy, DirectMisses directMisses) {
-    private interface Write extends BiFunction<Object, Object, CompletionStage<?>> {}
+    private interface Store extends BiFunction<Object, Object, CompletionStage<?>> {}
 
-    /** Returns the start of the write. */
-    Supplier<CompletionStage<?>> prepare(Object key, @Nullable Object value, boolean delayed) {
+    ConcordSpringCache.Write prepare(Object key, @Nullable Object value, boolean delayed) {
         var call = MethodCall.current();
         var miss = call == null ? null : call.missOf(cache, key);
         var stamp = directMisses.take(key);
@@ -24,11 +23,8 @@ record Puts(ConcordSpringCache cache, CachedResults results, FailurePolicy polic
         var raced = call != null && call.snapshots().isRaced();
         var keys = keyOf(miss, key, delayed);
         var values = valueOf(call, value, delayed);
-        return () -> {
+        return new ConcordSpringCache.Write(isLoad, () -> {
             var keyThen = keys.get();
-            if (keyThen != null && (LateChanges.isUncommitted(call) || policy.isRollbackOnly())) {
-                return isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
-            }
             var valueThen = values.get();
             if (keyThen != null && !raced && (value == null || valueThen != null)) {
                 return write.apply(keyThen, cache.storable(keyThen, valueThen));
@@ -36,7 +32,7 @@ record Puts(ConcordSpringCache cache, CachedResults results, FailurePolicy polic
             policy.notStored(
                     new IllegalStateException("an argument or the result was changed before it could be stored"));
             return keyThen == null || isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
-        };
+        });
     }
 
     private Supplier<@Nullable Object> keyOf(MethodCall.@Nullable Miss miss, Object key, boolean delayed) {
@@ -51,11 +47,18 @@ record Puts(ConcordSpringCache cache, CachedResults results, FailurePolicy polic
         return delayed && returned != null ? CallSnapshots.delayed(results, returned) : () -> returned;
     }
 
-    private Write ofMethod(MethodCall call, MethodCall.@Nullable Miss miss) {
+    private Store ofMethod(MethodCall call, MethodCall.@Nullable Miss miss) {
         if (miss == null) {
+            var age = call.ageOfPut();
+            long stamp = age.isPresent() ? results.stampAt(age.getAsLong()) : results.stamp();
             // Only the result of a current call must come back equal.
             return (key, value) -> policy.tolerating(
-                    MethodCall.during(call, () -> results.put(key, value, Set.of())), RuntimeException.class);
+                    MethodCall.during(
+                            call,
+                            () -> age.isPresent()
+                                    ? results.put(key, value, Set.of(), stamp)
+                                    : results.put(key, value, Set.of())),
+                    RuntimeException.class);
         }
         if (CachedMethod.hasCachePut(call)) {
             return (key, value) ->
@@ -68,14 +71,18 @@ record Puts(ConcordSpringCache cache, CachedResults results, FailurePolicy polic
         return (key, value) -> MethodCall.during(call, () -> results.fill(key, value, stamp));
     }
 
-    private Write direct(OptionalLong stamp) {
+    private Store direct(OptionalLong stamp) {
         if (stamp.isPresent() && results.isLocal() && UnwrappedLoads.isLoad()) {
             return (key, value) -> results.fill(key, value, stamp.getAsLong());
         }
+        var transaction = DatabaseWork.transaction();
+        var age = transaction != null && transaction.defers() ? DatabaseWork.oldestData() : OptionalLong.empty();
         return (key, value) -> {
             var put = stamp.isPresent()
                     ? policy.tolerating(results.fillOrEvict(key, value, stamp.getAsLong()), RefusedException.class)
-                    : results.put(key, value, Set.of());
+                    : age.isPresent()
+                            ? results.put(key, value, Set.of(), results.stampAt(age.getAsLong()))
+                            : results.put(key, value, Set.of());
             return value instanceof Throwable ? policy.tolerating(put, RuntimeException.class) : put;
         };
     }

@@ -72,7 +72,7 @@ final class ReactiveCalls {
         if (adapter == null) {
             return result;
         }
-        var joined = FailurePolicy.HAS_TRANSACTIONS ? ReactiveTransactions.join(call) : Mono.empty();
+        var joined = DatabaseWork.HAS_TRANSACTIONS ? ReactiveTransactions.join(call) : Mono.empty();
         var written = Mono.defer(() -> Mono.fromFuture(call.asynchronous().takeWrites(), true))
                 .then(Mono.empty());
         var cached = bounded(Flux.from(adapter.toPublisher(result)), call, null).doOnEach(signal -> call.afterPuts());

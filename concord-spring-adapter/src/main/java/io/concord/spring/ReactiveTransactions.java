@@ -2,31 +2,34 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
-import io.concord.jcache.api.ChangeGroup;
-import io.concord.jcache.api.ResultPolicy;
 import java.util.Queue;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Ends the {@link CacheTransaction}s of all calls with their reactive transaction. Loaded only if spring-tx and Reactor are present. */
+/**
+ * Sends the changes of all calls again when their reactive transaction ends. They also act at once: Spring reads a cache before a
+ * subscription shows its transaction. Loaded only if spring-tx and Reactor are present.
+ */
 final class ReactiveTransactions implements TransactionSynchronization {
     private final Queue<CacheTransaction> calls = new ConcurrentLinkedQueue<>();
 
-    private ReactiveTransactions() {}
+    private final long beganNanos;
+
+    private ReactiveTransactions(long beganNanos) {
+        this.beganNanos = beganNanos;
+    }
 
     /** Makes the call a part of the subscriber's transaction, if it has one. */
     static Mono<?> join(MethodCall call) {
         return TransactionSynchronizationManager.forCurrentTransaction()
                 .onErrorComplete(NoTransactionException.class)
                 .filter(TransactionSynchronizationManager::isSynchronizationActive)
-                .doOnNext(manager -> of(manager).calls.add(call.work()));
+                .map(ReactiveTransactions::of)
+                .doOnNext(joined -> joined.calls.add(call.joinReactive(joined.beganNanos)));
     }
 
     /** Synchronized, because the calls of one transaction can run on several threads. */
@@ -36,27 +39,22 @@ final class ReactiveTransactions implements TransactionSynchronization {
                 return own;
             }
         }
-        var first = new ReactiveTransactions();
+        var first = new ReactiveTransactions(TransactionStarts.ofReactive(manager.getCurrentTransactionName()));
         manager.registerSynchronization(first);
         return first;
     }
 
     @Override
     public Mono<Void> afterCompletion(int status) {
-        if (calls.stream().allMatch(work -> work.size() == 0)) {
+        var all = new CacheTransaction();
+        calls.forEach(call -> call.copyTo(all));
+        if (all.size() == 0) {
             return Mono.empty();
         }
         var outcome = status == STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN;
-        var group = new ChangeGroup();
-        return Flux.fromIterable(calls)
-                .concatMapDelayError(work -> ended(() -> group.collect(() -> work.start(outcome, part -> {}))))
-                .then(ended(() -> group.settle(ResultPolicy::atTransactionEnd)))
+        return Mono.defer(() -> Mono.fromFuture(all.end(outcome, part -> {}).toCompletableFuture(), true))
+                .then()
                 // The application's code continues here, and must not hold up a thread of the client.
                 .publishOn(Schedulers.boundedElastic());
-    }
-
-    private static Mono<Void> ended(Supplier<CompletionStage<?>> writes) {
-        return Mono.defer(() -> Mono.fromFuture(writes.get().toCompletableFuture(), true))
-                .then();
     }
 }

@@ -1,6 +1,5 @@
 package io.concord.spring;
 
-import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class Retrievals {
     private final ConcordSpringCache cache;
     private final CachedResults results;
-    private final FailurePolicy policy;
     private final Executor continuations;
 
     /** Loads whose future is incomplete. Their thread must not wait for them, because it may be the one to complete them. */
@@ -23,17 +21,16 @@ final class Retrievals {
 
     private record Begun(Thread thread, int keyHash) {}
 
-    Retrievals(ConcordSpringCache cache, CachedResults results, FailurePolicy policy, Executor continuations) {
+    Retrievals(ConcordSpringCache cache, CachedResults results, Executor continuations) {
         this.cache = cache;
         this.results = results;
-        this.policy = policy;
         this.continuations = continuations;
     }
 
     /** Returns whether this thread waits for the cluster, and runs the method itself even with shared values. */
     static boolean waitsForCluster(@Nullable MethodCall call) {
         return (call == null || call.isOnCallersThread())
-                && (FailurePolicy.currentTransaction() != null || (call != null && CachedMethod.isOfAsync(call)));
+                && (DatabaseWork.transaction() != null || (call != null && CachedMethod.isOfAsync(call)));
     }
 
     /** Completes with the stored value or null. Returns null for a method's miss that is known at once, as Spring allows. */
@@ -65,7 +62,6 @@ final class Retrievals {
         Runnable missed = () -> call.missed(new MethodCall.Miss(cache, key, snapshot, results.stamp()));
         if (stays) {
             missed.run();
-            evictAtRollback(snapshot);
             return known ? null : result.continueAfter(read);
         }
         result.leaveThread(results, key);
@@ -83,7 +79,7 @@ final class Retrievals {
     CompletionStage<Object> load(Object key, Supplier<CompletionStage<Object>> loader) {
         var call = MethodCall.current();
         if (waitsForCluster(call)) {
-            return policy.isRollbackOnly() ? loadWithoutStoring(key, loader) : loadHere(key, loader);
+            return loadHere(key, loader);
         }
         if (results.isLocal()) {
             return loadLocally(call, key, loader);
@@ -126,14 +122,6 @@ final class Retrievals {
         return ended;
     }
 
-    /** Bypasses the cache on a miss, because the thread that completes the load cannot see the rollback mark. */
-    private CompletionStage<Object> loadWithoutStoring(Object key, Supplier<CompletionStage<Object>> loader) {
-        return CompletableFuture.completedFuture(key).thenCompose(given -> {
-            var found = results.get(given);
-            return found == null ? loader.get() : CompletableFuture.completedFuture(found);
-        });
-    }
-
     /** Waits for the cluster and for the loads of other callers, but not for the method's own future. */
     private CompletionStage<Object> loadHere(Object key, Supplier<CompletionStage<Object>> loader) {
         var begun = new Begun(Thread.currentThread(), key.hashCode());
@@ -142,7 +130,6 @@ final class Retrievals {
         }
         var thread = new WaitingThread(continuations);
         Supplier<CompletionStage<Object>> body = () -> {
-            evictAtRollback(results.snapshotKey(key));
             var loading = loader.get().toCompletableFuture();
             if (!loading.isDone()) {
                 thread.release();
@@ -159,18 +146,6 @@ final class Retrievals {
                         thread);
         thread.work();
         return loaded;
-    }
-
-    /** Covers a load that ends on another thread, and may use data of this thread's transaction. */
-    private void evictAtRollback(Supplier<@Nullable Object> key) {
-        var transaction = FailurePolicy.currentTransaction();
-        if (transaction != null) {
-            transaction.atEnd(
-                    key,
-                    outcome -> outcome == CacheTransaction.Outcome.COMMITTED
-                            ? CompletableFuture.completedFuture(outcome)
-                            : policy.atTransactionEnd(evict(key)));
-        }
     }
 
     private CompletionStage<?> evict(Supplier<@Nullable Object> snapshot) {

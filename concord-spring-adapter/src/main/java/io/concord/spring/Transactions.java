@@ -2,18 +2,23 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.DataAge;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /**
- * Ends a {@link CacheTransaction} with its Spring transaction. Loaded only if spring-tx is present.
+ * Gives each of Spring's transactions a {@link CacheTransaction} and the time of its start. Loaded only if spring-tx is present.
  *
  * <p>Inside a JTA transaction that it has not begun, Spring reports a commit when its own method returns. It reports the real end
- * later. The work then runs both times.
+ * later. The changes are then sent both times.
  */
 final class Transactions implements TransactionSynchronization {
     static final boolean HAS_JTA =
@@ -21,38 +26,102 @@ final class Transactions implements TransactionSynchronization {
 
     private static final ThreadLocal<Transactions> CURRENT = new ThreadLocal<>();
 
-    private final CacheTransaction work = new CacheTransaction();
+    private static final ThreadLocal<Transactions> SUSPENDED = new ThreadLocal<>();
+
+    /** When the thread last began or suspended a transaction. */
+    private static final ThreadLocal<Long> SWITCHED = new ThreadLocal<>();
+
+    private final long beganNanos;
+
+    /** The transaction of another manager, whose connection stays in use during this one. */
+    private @Nullable Transactions around;
+
+    private List<Object> resourcesAtSuspension = List.of();
 
     /** Without an actual transaction, each statement commits by itself. */
     private final boolean atomic = TransactionSynchronizationManager.isActualTransactionActive();
 
-    /** The work of the first reported commit, unless {@link JtaTransactions} repeats it. */
-    private final CacheTransaction repeated = new CacheTransaction();
+    private @Nullable CacheTransaction changes;
+
+    /** Gets the changes of the first reported commit, unless {@link JtaTransactions} does. */
+    private @Nullable CacheTransaction repeated;
 
     private volatile boolean commitReported;
     private boolean completing;
     private boolean partlyRolledBack;
-    private volatile boolean ending;
-    private volatile boolean ended;
 
-    private Transactions() {}
+    private Transactions(long beganNanos) {
+        this.beganNanos = beganNanos;
+    }
 
-    /** Returns the transaction of this thread; null if it has none, or if its work is running. */
-    static @Nullable CacheTransaction current() {
-        if (!isManagedBySpring()) {
-            var outer = outer();
-            // It is too late to join such a transaction, but its methods must stay on this thread.
-            return outer == null && isOuterRollbackOnly() ? new CacheTransaction() : outer;
+    /** Notes that a transaction has just begun on this thread. */
+    static void begun() {
+        if (isManagedBySpring()) {
+            long now = System.nanoTime();
+            SWITCHED.set(now);
+            var suspended = SUSPENDED.get();
+            if (suspended != null && resources().anyMatch(suspended.resourcesAtSuspension::contains)) {
+                register(suspended.beganNanos).around = suspended;
+            } else {
+                register(now);
+            }
         }
+    }
+
+    private static Stream<Object> resources() {
+        return TransactionSynchronizationManager.getResourceMap().values().stream()
+                .filter(bound ->
+                        bound instanceof ResourceHolderSupport holder && holder.isSynchronizedWithTransaction());
+    }
+
+    /** Returns whether work outside of the thread's transaction may have committed since it began, as with {@code REQUIRES_NEW}. */
+    static boolean wasSuspended() {
+        var start = start();
+        var switched = SWITCHED.get();
+        return start.isPresent() && switched != null && switched - start.getAsLong() > 0;
+    }
+
+    private static Transactions register(long beganNanos) {
+        var begun = new Transactions(beganNanos);
+        CURRENT.set(begun);
+        TransactionSynchronizationManager.registerSynchronization(begun);
+        return begun;
+    }
+
+    private static Transactions ofThread() {
         var current = CURRENT.get();
-        if (current == null || current.ended) {
-            // Joins now, because JTA refuses that after an exception has marked it for rollback.
-            outer();
-            current = new Transactions();
-            CURRENT.set(current);
+        // After a commit within a JTA transaction, the thread's next method can come before the last callback.
+        boolean isKnown = current != null
+                && (!current.completing
+                        || TransactionSynchronizationManager.getSynchronizations()
+                                .contains(current));
+        if (current != null && isKnown) {
+            return current;
         }
-        TransactionSynchronizationManager.registerSynchronization(current);
-        return current.ending ? null : current.work;
+        // Spring reports no start of a scope such as SUPPORTS. Without a connection or session, it has read nothing
+        // yet.
+        boolean isFresh = !TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.getResourceMap().isEmpty();
+        return register(outerStart().orElseGet(isFresh ? System::nanoTime : DataAge::ofUnseenStart));
+    }
+
+    /** Returns the transaction of this thread; null if it has none. */
+    static @Nullable CacheTransaction current() {
+        var ending = CURRENT.get();
+        if (ending != null && ending.changes != null && ending.changes.isEnding()) {
+            return ending.changes;
+        }
+        if (isManagedBySpring()) {
+            var current = ofThread();
+            return current.commitReported ? outer() : current.changes();
+        }
+        var outer = outer();
+        return outer == null && HAS_JTA && JtaTransactions.isRollbackOnly() ? CacheTransaction.failed() : outer;
+    }
+
+    /** Returns the {@link System#nanoTime} at which this thread's transaction began; empty if it has none. */
+    static OptionalLong start() {
+        return isManagedBySpring() ? OptionalLong.of(ofThread().beganNanos) : outerStart();
     }
 
     /** Returns false between Spring's transactional methods, even if the thread has a JTA transaction. */
@@ -60,13 +129,27 @@ final class Transactions implements TransactionSynchronization {
         return TransactionSynchronizationManager.isSynchronizationActive();
     }
 
-    /** Returns whether the thread is outside of Spring's methods, in a JTA transaction that cannot commit. */
-    static boolean isOuterRollbackOnly() {
-        return HAS_JTA && !isManagedBySpring() && JtaTransactions.isRollbackOnly();
+    private static @Nullable CacheTransaction outer() {
+        var joined = HAS_JTA ? JtaTransactions.current() : null;
+        return joined == null ? null : joined.changes;
     }
 
-    private static @Nullable CacheTransaction outer() {
-        return HAS_JTA ? JtaTransactions.current() : null;
+    private static OptionalLong outerStart() {
+        var joined = HAS_JTA ? JtaTransactions.current() : null;
+        return joined == null ? OptionalLong.empty() : OptionalLong.of(joined.beganNanos);
+    }
+
+    /** Joins the JTA transaction now, because JTA refuses that after an exception has marked it for rollback. */
+    private CacheTransaction changes() {
+        if (changes == null) {
+            var outer = around != null ? around.changes() : atomic ? outer() : null;
+            repeated = outer == null ? new CacheTransaction() : null;
+            changes = atomic ? CacheTransaction.collecting(outer == null ? repeated : outer) : new CacheTransaction();
+            if (completing) {
+                changes.beforeCommit();
+            }
+        }
+        return changes;
     }
 
     /** Runs before the application's callbacks, which may read the caches. */
@@ -78,20 +161,15 @@ final class Transactions implements TransactionSynchronization {
     @Override
     public void suspend() {
         CURRENT.remove();
+        SUSPENDED.set(this);
+        SWITCHED.set(System.nanoTime());
+        resourcesAtSuspension = resources().toList();
     }
 
     @Override
     public void resume() {
-        if (!completing || ending) {
-            CURRENT.set(this);
-        }
-    }
-
-    /** The thread's next method may belong to another JTA transaction. */
-    @Override
-    public void beforeCompletion() {
-        completing = true;
-        CURRENT.remove();
+        SUSPENDED.remove();
+        CURRENT.set(this);
     }
 
     @Override
@@ -99,35 +177,50 @@ final class Transactions implements TransactionSynchronization {
         partlyRolledBack = true;
     }
 
+    /** A failure rolls the transaction back. */
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        completing = true;
+        if (changes != null) {
+            changes.beforeCommit();
+        }
+    }
+
+    @Override
+    public void beforeCompletion() {
+        completing = true;
+    }
+
     @Override
     public void afterCommit() {
-        if (commitReported) {
-            end(repeated, STATUS_COMMITTED);
-            return;
-        }
+        completing = true;
+        var due = commitReported ? repeated : changes;
         commitReported = true;
-        var outer = partlyRolledBack ? null : outer();
-        work.copyTo(outer == null ? repeated : outer);
-        end(work, STATUS_COMMITTED);
+        end(due, STATUS_COMMITTED);
     }
 
     /** Spring calls only this method if the first change of a cache came from another callback after the commit. */
     @Override
     public void afterCompletion(int status) {
+        completing = true;
         try {
-            if (commitReported && status != STATUS_COMMITTED) {
+            if (!commitReported) {
+                end(changes, status);
+            } else if (status != STATUS_COMMITTED) {
                 end(repeated, STATUS_UNKNOWN);
             }
-            end(work, status);
         } finally {
-            ended = true;
+            DataAge.noteEnd();
             if (equals(CURRENT.get())) {
                 CURRENT.remove();
             }
         }
     }
 
-    private void end(CacheTransaction due, int status) {
+    private void end(@Nullable CacheTransaction due, int status) {
+        if (due == null) {
+            return;
+        }
         var outcome = switch (status) {
             case STATUS_COMMITTED -> partlyRolledBack ? Outcome.UNKNOWN : Outcome.COMMITTED;
             case STATUS_ROLLED_BACK -> atomic ? Outcome.ROLLED_BACK : Outcome.UNKNOWN;
@@ -135,14 +228,12 @@ final class Transactions implements TransactionSynchronization {
         };
         var before = CURRENT.get();
         CURRENT.set(this);
-        ending = true;
         try {
             // An interrupt must not make a committed transaction look failed.
             due.end(outcome, CompletableFuture::join).toCompletableFuture().join();
         } catch (CompletionException e) {
             throw Stages.unchecked(Stages.cause(e));
         } finally {
-            ending = false;
             CURRENT.set(before);
         }
     }

@@ -26,6 +26,7 @@ class AdapterArchitectureTest {
                         "java..",
                         "javax.cache..",
                         "jakarta.transaction",
+                        "jakarta.persistence",
                         "org.jspecify..",
                         "org.springframework..",
                         "org.aopalliance..",

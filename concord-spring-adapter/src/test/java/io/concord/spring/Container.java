@@ -7,6 +7,7 @@ import jakarta.transaction.UserTransaction;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ public final class Container implements UserTransaction, TransactionSynchronizat
             rollback();
             return;
         }
+        List.copyOf(current().callbacks).forEach(Synchronization::beforeCompletion);
         for (var value : current().resources.values()) {
             if (value instanceof Resource resource) {
                 resource.commit();

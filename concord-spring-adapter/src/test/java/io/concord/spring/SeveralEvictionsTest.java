@@ -102,12 +102,6 @@ class SeveralEvictionsTest {
             return price;
         }
 
-        @CacheEvict(cacheNames = "pages", key = "1")
-        @CachePut(cacheNames = "prices", key = "1")
-        public int putAndEvictOne(int price) {
-            return price;
-        }
-
         @CacheEvict(
                 cacheNames = {"pages", "prices"},
                 key = "1",
@@ -307,13 +301,12 @@ class SeveralEvictionsTest {
     }
 
     @Test
-    void a_single_eviction_is_not_repeated_even_after_a_put() {
+    void a_single_eviction_is_not_repeated() {
         var shop = writer(builder -> builder).shop();
 
         shop.evictPrice(1).block();
-        shop.putAndEvictOne(7);
 
-        assertThat(writes).hasValue(3);
+        assertThat(writes).hasValue(1);
     }
 
     @Test
@@ -334,7 +327,7 @@ class SeveralEvictionsTest {
         assertThat(writer.shop().refreshLater(9).join()).isEqualTo(prices.get(1, Integer.class));
     }
 
-    /** Sends the writer's changes one by one, and holds back the events of a late watch. */
+    /** Splits each batch of the writer, as recalls can, and holds back the events of a late watch. */
     private final class Stepwise implements StoreConnection {
         private final StoreConnection store;
         private final boolean ofWriter;

@@ -133,7 +133,19 @@ class ComparisonTest {
         boolean repeated = index > 0
                 && repeats(actual, all.get(index - 1))
                 && !expected.uncached().get(index - 1).rollbackOnly();
-        return storable && hit && !ofPut && repeated ? "no hit" : null;
+        return storable && hit && !ofPut && repeated && (mode.isLocal() || !followsLoadWithOldStamp(all, index))
+                ? "no hit"
+                : null;
+    }
+
+    /** Returns whether the call before has begun its own transaction, before its instance heard of the other one's update. */
+    private static boolean followsLoadWithOldStamp(List<Seen> all, int index) {
+        var load = all.get(index - 1);
+        return load.request().transaction() == Transaction.NONE
+                && load.call().method().advice() == Signature.Advice.TRANSACTIONAL
+                && (index < 2
+                        || all.get(index - 2).request().instance()
+                                != load.request().instance());
     }
 
     private static boolean followsRolledBackUpdate(List<Seen> all, int index) {

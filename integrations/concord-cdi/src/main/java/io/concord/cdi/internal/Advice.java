@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.jcache.api.ChangeGroup;
+import io.concord.jcache.api.CacheTransaction;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,58 +25,44 @@ record Advice(
 
     /** The state that the annotations of one call share. */
     static final class Shared {
-        private final ChangeGroup changes = new ChangeGroup();
+        private final CacheTransaction changes = CacheTransaction.collecting(null);
 
         /** Once the method has succeeded, an exception comes from a cache, and must not stop the other changes. */
         private volatile boolean succeeded;
+
+        /** Sends the changes so far together, unless a transaction has them. */
+        void settle() {
+            if (changes.size() > 0) {
+                changes.settle().toCompletableFuture().join();
+            }
+        }
     }
 
     @Nullable Object around(Invocation call, Shared shared, Body body) throws Exception {
         if (call.getCacheAnnotation() instanceof CacheResult result) {
             return load(call, shared, () -> MethodCache.loading(body), result.skipGet());
         }
-        if (call.operation().attributes.after()) {
-            var change = new AtomicReference<Runnable>(() -> change(call));
-            Body returning = () -> {
-                var result = body.run();
-                if (call.operation().returnsStage() && !(call.getCacheAnnotation() instanceof CacheRemoveAll)) {
-                    // The caller can change its arguments before the stage completes.
-                    var value = call.getCacheAnnotation() instanceof CachePut ? call.getValueParameter() : null;
-                    change.set(values.apply(call).later(keys.apply(call), value == null ? null : value.getValue()));
-                }
-                return result;
-            };
-            Runnable after = () -> together(shared.changes, Objects.requireNonNull(change.get()));
-            return run(call.operation(), shared, returning, result -> after.run(), thrown -> after.run());
+        boolean isAfter = call.operation().attributes.after();
+        var cache = values.apply(call).begin(shared.changes, !isAfter, call.getCacheAnnotation() instanceof CachePut);
+        if (!isAfter) {
+            change(call, cache);
+            return body.run();
         }
-        together(shared.changes, () -> change(call));
-        return body.run();
+        var change = new AtomicReference<Runnable>(() -> change(call, cache));
+        Body returning = () -> {
+            var result = body.run();
+            if (call.operation().returnsStage() && !(call.getCacheAnnotation() instanceof CacheRemoveAll)) {
+                // The caller can change its arguments before the stage completes.
+                var value = call.getCacheAnnotation() instanceof CachePut ? call.getValueParameter() : null;
+                change.set(cache.later(keys.apply(call), value == null ? null : value.getValue()));
+            }
+            return result;
+        };
+        Runnable after = () -> Objects.requireNonNull(change.get()).run();
+        return run(call.operation(), shared, returning, result -> after.run(), thrown -> after.run());
     }
 
-    /** Makes a change act together with those of the method's other annotations. */
-    private static void together(ChangeGroup changes, Runnable change) {
-        try {
-            changes.collect(() -> {
-                change.run();
-                return true;
-            });
-        } finally {
-            settle(changes);
-        }
-    }
-
-    private static void settle(ChangeGroup changes) {
-        try {
-            changes.settle((policy, rounds) -> policy instanceof MethodCache cache ? cache.awaited(rounds) : rounds)
-                    .toCompletableFuture()
-                    .join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
-    }
-
-    private void change(Invocation call) {
-        var cache = values.apply(call);
+    private void change(Invocation call, MethodCache.Changes cache) {
         if (call.getCacheAnnotation() instanceof CachePut) {
             cache.put(
                     keys.apply(call),
@@ -92,6 +78,7 @@ record Advice(
     private @Nullable Object load(Invocation call, Shared shared, Body body, boolean skipGet) throws Exception {
         var operation = call.operation();
         var key = keys.apply(call);
+        shared.settle();
         var result = values.apply(call).lookUp(key, operation.resultType(), skipGet);
         if (!skipGet && result.value != null) {
             return operation.returnsStage() ? CompletableFuture.completedFuture(result.value) : result.value;

@@ -8,6 +8,7 @@ import jakarta.interceptor.InvocationContext;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import javax.cache.CacheException;
@@ -34,17 +35,30 @@ public class CachedMethods {
     Instance<Object> beans;
 
     @Nullable Object invoke(InvocationContext call) throws Exception {
-        return invoke(
-                call,
-                extension
-                        .operations(call.getTarget().getClass(), call.getMethod())
-                        .iterator(),
-                new Advice.Shared());
+        var operations = extension.operations(call.getTarget().getClass(), call.getMethod());
+        var shared = new Advice.Shared();
+        Object result;
+        try {
+            result = invoke(call, operations.iterator(), shared);
+        } catch (Exception | Error thrown) {
+            try {
+                shared.settle();
+            } catch (RuntimeException e) {
+                thrown.addSuppressed(e);
+            }
+            throw thrown;
+        }
+        if (result instanceof CompletionStage<?> stage && operations.get(0).returnsStage()) {
+            return stage.whenComplete((value, thrown) -> shared.settle());
+        }
+        shared.settle();
+        return result;
     }
 
     private @Nullable Object invoke(InvocationContext call, Iterator<Operation> operations, Advice.Shared shared)
             throws Exception {
         if (!operations.hasNext()) {
+            shared.settle();
             return call.proceed();
         }
         var operation = operations.next();

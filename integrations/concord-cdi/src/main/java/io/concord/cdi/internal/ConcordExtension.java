@@ -3,7 +3,10 @@ package io.concord.cdi.internal;
 import io.concord.cdi.NamedCache;
 import io.concord.client.Concord;
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.DataAge;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Initialized;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
@@ -109,6 +112,11 @@ public class ConcordExtension implements Extension {
                     .scope(ApplicationScoped.class)
                     .createWith(context -> source.get());
         }
+    }
+
+    /** JTA does not report the start of a transaction. That of its request is a close estimate. */
+    void noteRequest(@Observes @Initialized(RequestScoped.class) Object request) {
+        DataAge.noteEnd();
     }
 
     /** Runs after all beans are destroyed, whose last methods may still use a cache. */

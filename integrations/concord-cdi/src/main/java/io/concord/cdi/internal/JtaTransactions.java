@@ -2,6 +2,7 @@ package io.concord.cdi.internal;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.DataAge;
 import jakarta.enterprise.inject.Instance;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -9,10 +10,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +34,14 @@ final class JtaTransactions implements Transactions {
     }
 
     @Override
-    public CompletionStage<?> start(
-            Function<@Nullable CacheTransaction, CompletionStage<?>> write, Supplier<CompletionStage<?>> cautious) {
+    public @Nullable Joined current() {
         var registry = registry();
         if (registry == null || registry.getTransactionStatus() == Status.STATUS_NO_TRANSACTION) {
-            return write.apply(null);
+            DataAge.noteEnd();
+            return null;
         }
         var ending = join(registry);
-        var started = ending == null ? null : ending.unlessEnded(write);
-        return started == null ? cautious.get() : started;
+        return ending == null ? new Joined(CacheTransaction.failed(), System.nanoTime()) : ending.joined();
     }
 
     /** Retries a failed lookup, because only the threads of the server have {@code java:comp}. */
@@ -66,14 +63,12 @@ final class JtaTransactions implements Transactions {
         return found;
     }
 
+    /** Returns null if it is too late to join. A transaction that is marked for rollback must still see its earlier changes. */
     private static @Nullable Ending join(TransactionSynchronizationRegistry registry) {
-        if (registry.getTransactionStatus() != Status.STATUS_ACTIVE) {
-            return null;
-        }
         try {
             var ending = (Ending) registry.getResource(Ending.class);
-            if (ending == null) {
-                ending = new Ending();
+            if (ending == null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
+                ending = new Ending(new Joined(CacheTransaction.collecting(null), DataAge.ofUnseenStart()));
                 registry.registerInterposedSynchronization(ending);
                 registry.putResource(Ending.class, ending);
             }
@@ -83,28 +78,25 @@ final class JtaTransactions implements Transactions {
         }
     }
 
-    /** Synchronized, because a timeout ends a transaction on another thread. */
-    private static final class Ending implements Synchronization {
-        private final CacheTransaction work = new CacheTransaction();
-        private boolean ended;
-
-        synchronized @Nullable CompletionStage<?> unlessEnded(
-                Function<@Nullable CacheTransaction, CompletionStage<?>> write) {
-            return ended ? null : write.apply(work);
+    private record Ending(Joined joined) implements Synchronization {
+        /** A failure rolls the transaction back. */
+        @Override
+        public void beforeCompletion() {
+            joined.changes().beforeCommit();
         }
 
         @Override
-        public void beforeCompletion() {}
-
-        @Override
-        public synchronized void afterCompletion(int status) {
-            ended = true;
+        public void afterCompletion(int status) {
             var outcome = switch (status) {
                 case Status.STATUS_COMMITTED -> Outcome.COMMITTED;
                 case Status.STATUS_ROLLEDBACK -> Outcome.ROLLED_BACK;
                 default -> Outcome.UNKNOWN;
             };
-            work.end(outcome, CompletableFuture::join).toCompletableFuture().join();
+            joined.changes()
+                    .end(outcome, CompletableFuture::join)
+                    .toCompletableFuture()
+                    .join();
+            DataAge.noteEnd();
         }
     }
 }

@@ -14,12 +14,14 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.cache.integration.CacheWriterException;
@@ -30,7 +32,7 @@ final class MethodCache implements ResultPolicy {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
 
     // The client asks the policy for these on the calling thread. They are set only during a call of the client.
-    private static final ThreadLocal<CacheTransaction> TRANSACTION = new ThreadLocal<>();
+    private static final ThreadLocal<Optional<Transactions.Joined>> TRANSACTION = new ThreadLocal<>();
     private static final ThreadLocal<Type> RESULT_TYPE = new ThreadLocal<>();
 
     private static final ThreadLocal<Boolean> LOADING = ThreadLocal.withInitial(() -> false);
@@ -58,12 +60,15 @@ final class MethodCache implements ResultPolicy {
         private final Type type;
         private final long stamp;
         private final long missedNanos;
+        private final Optional<Transactions.Joined> transaction;
 
         private Lookup(Object key, Type type, boolean skipGet) {
             this.type = type;
             this.value = with(RESULT_TYPE, type, () -> results.get(key));
             this.stamp = results.stamp();
             this.missedNanos = value == null ? System.nanoTime() : 0;
+            this.transaction =
+                    value == null || skipGet ? Optional.ofNullable(transactions.current()) : Optional.empty();
             this.keyAtCall = value == null || skipGet ? results.snapshotKey(key) : () -> key;
         }
 
@@ -73,18 +78,19 @@ final class MethodCache implements ResultPolicy {
             }
             var key = keyAtCall.get();
             if (key != null && loaded != null) {
-                write(
-                        () -> with(RESULT_TYPE, type, () -> results.fill(key, loaded, stamp)),
-                        () -> CompletableFuture.completedFuture(false));
+                await(with(
+                        TRANSACTION,
+                        transaction,
+                        () -> with(RESULT_TYPE, type, () -> results.fill(key, loaded, stamp))));
             }
         }
 
         void replace(@Nullable Object loaded) {
             var key = keyAtCall.get();
-            if (key == null) {
-                return;
+            if (key != null) {
+                new Changes(transaction, new CacheTransaction(), true)
+                        .store(key, loaded, present -> results.fillOrEvict(key, present, stamp));
             }
-            change(key, loaded, present -> results.fillOrEvict(key, present, stamp));
         }
     }
 
@@ -92,51 +98,84 @@ final class MethodCache implements ResultPolicy {
         return new Lookup(key, type, skipGet);
     }
 
-    /** Returns a later put of the key and the value as they are now. Without a value, it is an eviction. */
-    Runnable later(Object key, @Nullable Object value) {
-        var keyNow = results.snapshotKey(key);
-        var valueNow = value == null ? null : results.snapshotValue(value);
-        return () -> {
-            var known = keyNow.get();
-            if (known != null) {
-                put(known, valueNow == null ? null : valueNow.get());
+    /**
+     * Begins the change of a call, before its method runs.
+     *
+     * @param ofCall takes the change if the thread has no transaction
+     * @param atOnce whether the change must not wait for the others
+     */
+    Changes begin(CacheTransaction ofCall, boolean atOnce, boolean puts) {
+        var transaction = Optional.ofNullable(transactions.current());
+        // The start of a JTA transaction is only an estimate, so a put counts from its call.
+        if (puts) {
+            results.refreshStamp().toCompletableFuture().join();
+        }
+        return new Changes(transaction, ofCall, atOnce);
+    }
+
+    /** The changes of one call. They belong to its transaction, also if its result completes on another thread. */
+    final class Changes {
+        private final Optional<Transactions.Joined> transaction;
+        private final CacheTransaction batch;
+        private final boolean atOnce;
+        private final long stamp = results.stamp();
+
+        private Changes(Optional<Transactions.Joined> transaction, CacheTransaction ofCall, boolean atOnce) {
+            this.transaction = transaction;
+            this.batch = transaction.map(Transactions.Joined::changes).orElse(ofCall);
+            this.atOnce = atOnce;
+        }
+
+        /** Returns a later put of the key and the value as they are now. Without a value, it is an eviction. */
+        Runnable later(Object key, @Nullable Object value) {
+            var keyNow = results.snapshotKey(key);
+            var valueNow = value == null ? null : results.snapshotValue(value);
+            return () -> {
+                var known = keyNow.get();
+                if (known != null) {
+                    put(known, valueNow == null ? null : valueNow.get());
+                }
+            };
+        }
+
+        void put(Object key, @Nullable Object value) {
+            store(key, value, present -> results.put(key, present, Set.of(), stamp));
+        }
+
+        void evict(Object key) {
+            write(() -> results.evict(key), MethodCache.this::await);
+        }
+
+        void clear() {
+            write(results::clear, MethodCache.this::await);
+        }
+
+        private void store(Object key, @Nullable Object value, Function<Object, CompletionStage<?>> store) {
+            if (value == null) {
+                evict(key);
+                return;
             }
-        };
-    }
-
-    void put(Object key, @Nullable Object value) {
-        change(key, value, present -> results.put(key, present, Set.of()));
-    }
-
-    void evict(Object key) {
-        write(() -> results.evict(key), () -> results.evict(key));
-    }
-
-    void clear() {
-        write(results::clear, results::clear);
-    }
-
-    private void change(Object key, @Nullable Object value, Function<Object, CompletionStage<?>> store) {
-        if (value == null) {
-            evict(key);
-            return;
+            write(() -> CompletableFuture.completedFuture(value).thenCompose(store::apply), stored -> {
+                try {
+                    await(stored);
+                } catch (UnavailableException | IndeterminateException | CacheWriterException e) {
+                    throw e;
+                } catch (RuntimeException e) {
+                    // Fails if the old value stays, for example without the permission to write.
+                    await(with(TRANSACTION, transaction, () -> results.evict(key)));
+                    notStored(e);
+                }
+            });
         }
-        try {
-            write(() -> store.apply(value), () -> results.evict(key));
-        } catch (UnavailableException | IndeterminateException | CacheWriterException e) {
-            throw e;
-        } catch (RuntimeException e) {
-            // Fails if the old value stays, for example without the permission to write.
-            evict(key);
-            notStored(e);
+
+        private void write(Supplier<CompletionStage<?>> change, Consumer<CompletionStage<?>> waiting) {
+            batch.write(atOnce, () -> with(TRANSACTION, transaction, change), waiting);
         }
     }
 
-    private void write(Supplier<CompletionStage<?>> write, Supplier<CompletionStage<?>> cautious) {
+    private void await(CompletionStage<?> write) {
         try {
-            awaited(transactions.start(transaction -> with(TRANSACTION, transaction, write), cautious))
-                    .toCompletableFuture()
-                    .join();
+            awaited(write).toCompletableFuture().join();
         } catch (CompletionException e) {
             if (!(e.getCause() instanceof UnsupportedKeyException)) {
                 throw e.getCause() instanceof RuntimeException cause ? cause : e;
@@ -146,7 +185,7 @@ final class MethodCache implements ResultPolicy {
     }
 
     /** Returns the stage that the caller of a write waits for. The client resends a write that an outage has stopped. */
-    CompletionStage<?> awaited(CompletionStage<?> write) {
+    private CompletionStage<?> awaited(CompletionStage<?> write) {
         return isOffline()
                 ? CompletableFuture.completedFuture(false)
                 : write.<Object>thenApply(done -> true)
@@ -225,12 +264,21 @@ final class MethodCache implements ResultPolicy {
 
     @Override
     public @Nullable CacheTransaction transaction() {
-        return TRANSACTION.get();
+        return joined().map(Transactions.Joined::changes).orElse(null);
+    }
+
+    @Override
+    public OptionalLong oldestData() {
+        return joined().map(joined -> OptionalLong.of(joined.beganNanos())).orElse(OptionalLong.empty());
+    }
+
+    private Optional<Transactions.Joined> joined() {
+        return Objects.requireNonNullElseGet(TRANSACTION.get(), () -> Optional.ofNullable(transactions.current()));
     }
 
     @Override
     public CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
-        return logged(awaited(write), "transaction");
+        return logged(awaited(write), "call or transaction");
     }
 
     private CompletableFuture<?> logged(CompletionStage<?> write, String ended) {

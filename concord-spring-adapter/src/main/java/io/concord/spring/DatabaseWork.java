@@ -1,0 +1,88 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.DataAge;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.util.ClassUtils;
+
+/** The transaction and the entity managers of the current thread. Needs none of the libraries for them. */
+final class DatabaseWork {
+    static final boolean HAS_TRANSACTIONS = has("org.springframework.transaction.support.TransactionSynchronization");
+
+    private static final boolean HAS_JPA = HAS_TRANSACTIONS
+            && has("org.springframework.orm.jpa.EntityManagerHolder")
+            && has("jakarta.persistence.EntityManager");
+
+    private static final long START_MILLIS_MAX = 2_000;
+
+    private DatabaseWork() {}
+
+    private static boolean has(String name) {
+        return ClassUtils.isPresent(name, DatabaseWork.class.getClassLoader());
+    }
+
+    /** Lets a bean report its transactions or entity managers. Returns false if it has none. */
+    static boolean watch(@Nullable Object bean) {
+        if (bean == null || !HAS_TRANSACTIONS) {
+            return false;
+        }
+        if (Transactions.HAS_JTA) {
+            JtaTransactions.watch(bean);
+        }
+        return TransactionStarts.watch(bean, DatabaseWork::noteStep) || (HAS_JPA && EntityManagers.watch(bean));
+    }
+
+    /** Watches the beans of a started context. If they have transactions, waits for the stamp that the first ones begin with. */
+    static void prepare(ConfigurableBeanFactory beans, Supplier<ConcordCaches> caches) {
+        if (watchAll(beans)) {
+            caches.get()
+                    .prepareForTransactions()
+                    .thenApply(asked -> true)
+                    .toCompletableFuture()
+                    .completeOnTimeout(false, START_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                    .join();
+            noteStep();
+        }
+    }
+
+    private static boolean watchAll(ConfigurableBeanFactory beans) {
+        boolean found = beans.getParentBeanFactory() instanceof ConfigurableBeanFactory parent && watchAll(parent);
+        for (var name : beans.getSingletonNames()) {
+            found |= watch(beans.getSingleton(name));
+        }
+        return found;
+    }
+
+    static @Nullable CacheTransaction transaction() {
+        return HAS_TRANSACTIONS ? Transactions.current() : null;
+    }
+
+    /** Returns whether a change may belong to work that has committed already, so that it must not wait for the thread's transaction. */
+    static boolean hasCommittedParts() {
+        return HAS_TRANSACTIONS && Transactions.wasSuspended();
+    }
+
+    /** Returns the {@link System#nanoTime} of the oldest data that this thread can read; empty if it reads current data. */
+    static OptionalLong oldestData() {
+        if (!HAS_TRANSACTIONS) {
+            return OptionalLong.empty();
+        }
+        var start = Transactions.start();
+        var oldest = HAS_JPA ? EntityManagers.oldest(start) : start;
+        if (oldest.isEmpty()) {
+            DataAge.noteEnd();
+        }
+        return oldest;
+    }
+
+    /** Settles the age of the thread's open work, so that new work is known to begin after now. */
+    static void noteStep() {
+        oldestData();
+        DataAge.noteEnd();
+    }
+}

@@ -1,0 +1,167 @@
+package io.concord.cdi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Singleton;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import javax.cache.annotation.CacheDefaults;
+import javax.cache.annotation.CacheKey;
+import javax.cache.annotation.CachePut;
+import javax.cache.annotation.CacheRemove;
+import javax.cache.annotation.CacheResult;
+import javax.cache.annotation.CacheValue;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The two rules for transactions, with a registry of the test. {@code CdiIT} has a real one. */
+@ParameterizedClass
+@ValueSource(strings = {"shared", "local"})
+class TransactionsTest {
+    private static final AtomicInteger IDS = new AtomicInteger();
+
+    private final int id = IDS.incrementAndGet();
+    private final String values;
+
+    TransactionsTest(String values) {
+        this.values = values;
+    }
+
+    @Dependent
+    @CacheDefaults(cacheName = "transactional-prices")
+    static class Prices {
+        @CacheResult
+        String price(@CacheKey int id, String row) {
+            return row;
+        }
+
+        @CacheRemove
+        void evict(int id) {}
+
+        @CachePut
+        void put(@CacheKey int id, @CacheValue String price, Runnable body) {
+            body.run();
+        }
+    }
+
+    /** Has one transaction at a time. */
+    @Singleton
+    static class Registry implements TransactionSynchronizationRegistry {
+        private final Map<Object, Object> resources = new HashMap<>();
+        private final List<Synchronization> callbacks = new ArrayList<>();
+        private volatile @Nullable Thread owner;
+
+        void commit(Runnable work) {
+            owner = Thread.currentThread();
+            work.run();
+            callbacks.forEach(Synchronization::beforeCompletion);
+            owner = null;
+            callbacks.forEach(callback -> callback.afterCompletion(Status.STATUS_COMMITTED));
+            callbacks.clear();
+            resources.clear();
+        }
+
+        @Override
+        public @Nullable Object getTransactionKey() {
+            return owner;
+        }
+
+        @Override
+        public void putResource(Object key, Object value) {
+            resources.put(key, value);
+        }
+
+        @Override
+        public @Nullable Object getResource(Object key) {
+            return resources.get(key);
+        }
+
+        @Override
+        public void registerInterposedSynchronization(Synchronization callback) {
+            callbacks.add(callback);
+        }
+
+        @Override
+        public int getTransactionStatus() {
+            return Thread.currentThread().equals(owner) ? Status.STATUS_ACTIVE : Status.STATUS_NO_TRANSACTION;
+        }
+
+        @Override
+        public void setRollbackOnly() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean getRollbackOnly() {
+            return false;
+        }
+    }
+
+    private void run(BiConsumer<Prices, Registry> test) {
+        try (var application =
+                Applications.start(Map.of("concord.client.values", values), Prices.class, Registry.class)) {
+            var prices = application.select(Prices.class).get();
+            prices.price(-id, "opens the cache");
+            test.accept(prices, application.select(Registry.class).get());
+        }
+    }
+
+    private static void elsewhere(Runnable work) {
+        CompletableFuture.runAsync(work, task -> new Thread(task).start()).join();
+    }
+
+    @Test
+    void a_load_is_as_old_as_its_transaction() {
+        run((prices, jta) -> {
+            jta.commit(() -> {
+                elsewhere(() -> prices.evict(id));
+                prices.price(id, "snapshot");
+            });
+
+            assertThat(prices.price(id, "new")).isEqualTo("new");
+        });
+    }
+
+    @Test
+    void a_transaction_fills_a_key_that_did_not_change() {
+        run((prices, jta) -> {
+            jta.commit(() -> prices.price(id, "first"));
+
+            assertThat(prices.price(id, "second")).isEqualTo("first");
+        });
+    }
+
+    @Test
+    void others_see_a_put_only_after_its_commit() {
+        run((prices, jta) -> {
+            jta.commit(() -> {
+                prices.put(id, "put", () -> {});
+
+                assertThat(prices.price(id, "loaded")).isEqualTo("put");
+                elsewhere(() -> assertThat(prices.price(id, "old")).isEqualTo("old"));
+            });
+
+            assertThat(prices.price(id, "loaded")).isEqualTo("put");
+        });
+    }
+
+    @Test
+    void a_put_that_another_one_has_overtaken_evicts() {
+        run((prices, jta) -> {
+            prices.put(id, "old", () -> elsewhere(() -> prices.put(id, "new", () -> {})));
+
+            assertThat(prices.price(id, "new")).isEqualTo("new");
+        });
+    }
+}
