@@ -14,6 +14,6 @@ runs:
     - shell: bash
       run: |
         sudo apt-get update -q
-        sudo apt-get install -qy --no-install-recommends nginx haproxy prometheus postgresql
+        sudo apt-get install -qy --no-install-recommends nginx haproxy prometheus postgresql mariadb-server
         "$CONDA/bin/conda" create -qy -p "$RUNNER_TEMP/consul" --override-channels -c conda-forge consul=1.7.3
         echo "$RUNNER_TEMP/consul/bin" >>"$GITHUB_PATH"
