@@ -159,6 +159,18 @@ class HiddenChangesIT {
     }
 
     @Test
+    void an_update_evicts_the_table_that_it_writes_although_it_declares_another() {
+        int id = wallets.add(reader);
+
+        writer.inTransaction(session -> session.createNativeQuery(
+                        "insert into Wallet_owners (Wallet_id, owners) values (" + id + ", 'Zoe')", Object.class)
+                .addSynchronizedEntityClass(Wallet.class)
+                .executeUpdate());
+
+        wallets.assertCurrent(id, reader, writer);
+    }
+
+    @Test
     void a_query_that_declares_the_table_that_it_writes_evicts_no_other() {
         int id = wallets.add(reader);
 

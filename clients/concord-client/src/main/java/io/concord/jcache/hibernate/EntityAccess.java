@@ -51,6 +51,20 @@ final class EntityAccess extends RowAccess implements EntityDataAccess {
         return keys.getEntityId(key);
     }
 
+    /** After a bulk change, Hibernate clears only the collections of entities. */
+    @Override
+    public void removeAll(SharedSessionContractImplementor session) {
+        super.removeAll(session);
+        session.getFactory().getMappingMetamodel().forEachCollectionDescriptor(collection -> {
+            if (collection.hasCache()
+                    && !collection.isOneToMany()
+                    && !collection.isManyToMany()
+                    && equals(collection.getOwnerEntityPersister().getCacheAccessStrategy())) {
+                collection.getCacheAccessStrategy().removeAll(session);
+            }
+        });
+    }
+
     @Override
     public boolean insert(SharedSessionContractImplementor session, Object key, Object value, Object version) {
         return TransactionContext.of(session).change(cache, key, change -> {

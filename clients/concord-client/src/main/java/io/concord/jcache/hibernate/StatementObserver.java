@@ -139,8 +139,9 @@ final class StatementObserver extends JdbcServicesImpl {
     private static void changed(Set<String> written, SqlText text, ExecutionContext context) {
         var tables = tablesOf(context);
         var all = new HashSet<>(written.isEmpty() ? tables.all() : written);
+        all.addAll(text.targets());
         if (text.mayDelete()) {
-            all.addAll(tables.sql.cascadesOf(written));
+            all.addAll(tables.sql.cascadesOf(all));
         }
         tables.changed(all, context.getSession());
     }
