@@ -71,17 +71,28 @@ record Puts(ConcordSpringCache cache, CachedResults results, FailurePolicy polic
         return (key, value) -> MethodCall.during(call, () -> results.fill(key, value, stamp));
     }
 
+    /** An estimated start would turn too many puts into evictions, so the put then counts from its call. */
+    private long stampInTransaction() {
+        if (Transactions.hasReportedStart()) {
+            return results.stampAt(DatabaseWork.oldestData().orElseThrow());
+        }
+        cache.refreshStamp();
+        return results.stamp();
+    }
+
     private Store direct(OptionalLong stamp) {
         if (stamp.isPresent() && results.isLocal() && UnwrappedLoads.isLoad()) {
             return (key, value) -> results.fill(key, value, stamp.getAsLong());
         }
         var transaction = DatabaseWork.transaction();
-        var age = transaction != null && transaction.defers() ? DatabaseWork.oldestData() : OptionalLong.empty();
+        var since = stamp.isEmpty() && transaction != null && transaction.defers()
+                ? OptionalLong.of(stampInTransaction())
+                : OptionalLong.empty();
         return (key, value) -> {
             var put = stamp.isPresent()
                     ? policy.tolerating(results.fillOrEvict(key, value, stamp.getAsLong()), RefusedException.class)
-                    : age.isPresent()
-                            ? results.put(key, value, Set.of(), results.stampAt(age.getAsLong()))
+                    : since.isPresent()
+                            ? results.put(key, value, Set.of(), since.getAsLong())
                             : results.put(key, value, Set.of());
             return value instanceof Throwable ? policy.tolerating(put, RuntimeException.class) : put;
         };

@@ -47,6 +47,7 @@ final class Transactions implements TransactionSynchronization {
     private @Nullable CacheTransaction repeated;
 
     private volatile boolean commitReported;
+    private boolean isReported;
     private boolean completing;
     private boolean partlyRolledBack;
 
@@ -63,7 +64,7 @@ final class Transactions implements TransactionSynchronization {
             if (suspended != null && resources().anyMatch(suspended.resourcesAtSuspension::contains)) {
                 register(suspended.beganNanos).around = suspended;
             } else {
-                register(now);
+                register(now).isReported = true;
             }
         }
     }
@@ -122,6 +123,15 @@ final class Transactions implements TransactionSynchronization {
     /** Returns the {@link System#nanoTime} at which this thread's transaction began; empty if it has none. */
     static OptionalLong start() {
         return isManagedBySpring() ? OptionalLong.of(ofThread().beganNanos) : outerStart();
+    }
+
+    /** Returns whether the {@link #start} is no estimate. */
+    static boolean hasReportedStart() {
+        if (!isManagedBySpring()) {
+            return false;
+        }
+        var current = ofThread();
+        return current.isReported || current.around != null;
     }
 
     /** Returns false between Spring's transactional methods, even if the thread has a JTA transaction. */
