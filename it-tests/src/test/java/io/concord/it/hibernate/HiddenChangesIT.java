@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.it.BesideSharedCluster;
+import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.ParameterMode;
@@ -21,7 +22,6 @@ import javax.cache.configuration.FactoryBuilder;
 import javax.cache.configuration.MutableCacheEntryListenerConfiguration;
 import javax.cache.event.CacheEntryEvent;
 import javax.cache.event.CacheEntryRemovedListener;
-import org.hibernate.CacheMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.annotations.Cache;
@@ -29,6 +29,7 @@ import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.hibernate.annotations.SQLRestriction;
 import org.hibernate.annotations.TenantId;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
+import org.hibernate.jpa.SpecHints;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -216,8 +217,10 @@ class HiddenChangesIT {
             }
             WalletChange.UPDATE.commit(writer, id);
             session.beginTransaction();
-            session.setCacheMode(CacheMode.PUT);
-            assertThat(session.find(Wallet.class, id).balance).isZero();
+            // The writer may have cached its row by now, and find of Hibernate 6 ignores the session's cache mode.
+            Map<String, Object> fromDatabase =
+                    Map.of(SpecHints.HINT_SPEC_CACHE_RETRIEVE_MODE, CacheRetrieveMode.BYPASS);
+            assertThat(session.find(Wallet.class, id, fromDatabase).balance).isZero();
             session.getTransaction().commit();
         }
 
