@@ -1,13 +1,22 @@
 package io.concord.spring;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
@@ -15,95 +24,115 @@ import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodClassKey;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ConcurrentReferenceHashMap;
 
-/** Answers questions about the annotations of a called method. */
+/** What the annotations and the signature of one method say. */
 final class CachedMethod {
-    private static final Map<MethodClassKey, Boolean> OF_ASYNC = new ConcurrentReferenceHashMap<>();
-    private static final Map<MethodClassKey, List<Integer>> KEY_ARGUMENTS = new ConcurrentReferenceHashMap<>();
+    static final boolean HAS_REACTOR =
+            ClassUtils.isPresent("reactor.core.publisher.Flux", CachedMethod.class.getClassLoader());
 
-    private CachedMethod() {}
-
-    static boolean isOfAsync(MethodCall call) {
-        var type = targetClass(call);
-        return OF_ASYNC.computeIfAbsent(
-                new MethodClassKey(call.getMethod(), type),
-                key -> AnnotatedElementUtils.hasAnnotation(type, Async.class)
-                        || AnnotatedElementUtils.hasAnnotation(
-                                AopUtils.getMostSpecificMethod(call.getMethod(), type), Async.class));
-    }
-
-    static boolean hasCachePut(MethodCall call) {
-        return operations(call).stream().anyMatch(CachePutOperation.class::isInstance);
-    }
-
-    static boolean onlyLoads(MethodCall call) {
-        return operations(call).stream().allMatch(CacheableOperation.class::isInstance);
-    }
-
-    static boolean isSync(MethodCall call) {
-        return operations(call).stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
-    }
-
-    /** Returns whether the application may have code between Spring and the caches. Such code may handle their failures. */
-    static boolean mayHaveDecorator(MethodCall call) {
-        if (!(call.aspect() instanceof CacheAspectSupport spring)) {
-            return false;
+    private static final ClassValue<Boolean> IS_REACTIVE = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            var adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
+            return adapter != null && type.isAssignableFrom(adapter.getReactiveType());
         }
-        var beans = call.beans();
-        return operations(call).stream().anyMatch(each -> {
-            var name = each.getCacheResolver().isEmpty() ? each.getCacheManager() : each.getCacheResolver();
-            return !returnsConcordsCaches(
-                    name.isEmpty()
-                            ? spring.getCacheResolver()
-                            : beans != null && beans.containsBean(name) ? beans.getBean(name) : null);
-        });
-    }
+    };
 
-    private static boolean returnsConcordsCaches(@Nullable Object source) {
-        if (source instanceof AbstractCacheResolver resolver) {
-            var resolve =
-                    ClassUtils.getMethod(source.getClass(), "resolveCaches", CacheOperationInvocationContext.class);
-            return resolve.getDeclaringClass() == AbstractCacheResolver.class
-                    && returnsConcordsCaches(resolver.getCacheManager());
+    /** Marks a cache manager that returns Concord's caches as they are. A subclass may not. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Undecorated {}
+
+    /** The methods of one of Spring's cache interceptors. */
+    record Source(AbstractCacheInvoker aspect, @Nullable BeanFactory beans, Map<MethodClassKey, CachedMethod> known) {
+        CachedMethod of(Method method, @Nullable Object target) {
+            var type = target == null ? method.getDeclaringClass() : AopProxyUtils.ultimateTargetClass(target);
+            var found = known.get(new MethodClassKey(method, type));
+            if (found == null) {
+                found = new CachedMethod(this, method, type);
+                known.put(new MethodClassKey(method, type), found);
+            }
+            return found;
         }
-        return source != null
-                && (source.getClass() == ConcordCacheManager.class || source.getClass() == ConcordJCacheManager.class);
+
+        /** Returns whether Spring caches the content of the method's future or publisher. */
+        boolean isAsynchronous(Method method) {
+            var type = method.getReturnType();
+            return aspect instanceof CacheAspectSupport
+                    && (type == CompletableFuture.class
+                            || type == CompletionStage.class
+                            || (HAS_REACTOR && (IS_REACTIVE.get(type) || KotlinDetector.isSuspendingFunction(method))));
+        }
     }
 
-    /** Returns the positions of the arguments that the key expression of a load mentions. */
-    static List<Integer> keyArguments(MethodCall call) {
-        var type = targetClass(call);
-        return KEY_ARGUMENTS.computeIfAbsent(new MethodClassKey(call.getMethod(), type), key -> {
-            var names = new DefaultParameterNameDiscoverer()
-                    .getParameterNames(AopUtils.getMostSpecificMethod(call.getMethod(), type));
-            return IntStream.range(0, call.getArguments().length)
-                    .filter(i -> keyMentions(call, i, names != null && i < names.length ? names[i] : null))
-                    .boxed()
-                    .toList();
-        });
+    final boolean hasCachePut;
+    final boolean onlyLoads;
+    final boolean isSync;
+    final boolean isOfAsync;
+
+    /** The type of the values that Spring stores. */
+    final Type resultType;
+
+    /** The positions of the arguments that the key expression of a load mentions. */
+    final List<Integer> keyArguments;
+
+    private final Source source;
+    private final Collection<CacheOperation> operations;
+
+    private CachedMethod(Source source, Method method, Class<?> target) {
+        var all = source.aspect() instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
+        var specific = AopUtils.getMostSpecificMethod(method, target);
+        var names = new DefaultParameterNameDiscoverer().getParameterNames(specific);
+        this.source = source;
+        this.operations =
+                Objects.requireNonNullElse(all == null ? null : all.getCacheOperations(method, target), List.of());
+        this.hasCachePut = operations.stream().anyMatch(CachePutOperation.class::isInstance);
+        this.onlyLoads = operations.stream().allMatch(CacheableOperation.class::isInstance);
+        this.isSync = operations.stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
+        this.isOfAsync = AnnotatedElementUtils.hasAnnotation(target, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(specific, Async.class);
+        // The annotations of JSR-107 store a result as it is.
+        this.resultType = source.aspect() instanceof CacheAspectSupport
+                ? ResultTypes.content(method, target, source.isAsynchronous(method))
+                : ResultTypes.returned(method, target).getType();
+        this.keyArguments = IntStream.range(0, method.getParameterCount())
+                .filter(i -> keyMentions(i, names != null && i < names.length ? names[i] : null))
+                .boxed()
+                .toList();
     }
 
-    private static boolean keyMentions(MethodCall call, int index, @Nullable String name) {
+    private boolean keyMentions(int index, @Nullable String name) {
         var mention =
                 Pattern.compile("#([ap]" + index + "|" + name + ")\\b|\\bargs\\b(?!\\[)|\\bargs\\[" + index + "]");
-        return operations(call).stream()
+        return operations.stream()
                 .filter(CacheableOperation.class::isInstance)
                 .anyMatch(load -> mention.matcher(load.getKey()).find());
     }
 
-    private static Collection<CacheOperation> operations(MethodCall call) {
-        var source = call.aspect() instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
-        var operations = source == null ? null : source.getCacheOperations(call.getMethod(), targetClass(call));
-        return operations == null ? List.of() : operations;
+    /** Returns whether the application may have code between Spring and the caches. Such code may handle their failures. */
+    boolean mayHaveDecorator() {
+        var beans = source.beans();
+        return source.aspect() instanceof CacheAspectSupport spring
+                && operations.stream().anyMatch(each -> {
+                    var name = each.getCacheResolver().isEmpty() ? each.getCacheManager() : each.getCacheResolver();
+                    return !returnsConcordsCaches(
+                            name.isEmpty()
+                                    ? spring.getCacheResolver()
+                                    : beans != null && beans.containsBean(name) ? beans.getBean(name) : null);
+                });
     }
 
-    private static Class<?> targetClass(MethodCall call) {
-        var target = call.getThis();
-        return target == null ? call.getMethod().getDeclaringClass() : AopProxyUtils.ultimateTargetClass(target);
+    private static boolean returnsConcordsCaches(@Nullable Object bean) {
+        if (bean instanceof AbstractCacheResolver resolver) {
+            var resolve = ClassUtils.getMethod(bean.getClass(), "resolveCaches", CacheOperationInvocationContext.class);
+            return resolve.getDeclaringClass() == AbstractCacheResolver.class
+                    && returnsConcordsCaches(resolver.getCacheManager());
+        }
+        return bean != null && bean.getClass().isAnnotationPresent(Undecorated.class);
     }
 }

@@ -1,7 +1,7 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction.Outcome;
-import io.concord.spring.ConcordSpringCache.Write;
+import io.concord.spring.Writes.Write;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,7 +12,8 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 
 /** Delays the changes of a cache until the transaction has committed. If its outcome is unknown, a put becomes an eviction. */
 final class CommittedWrites extends TransactionAwareCacheDecorator {
-    private final ConcordSpringCache cache;
+    private final ConcordSpringCache direct;
+    private final Writes writes;
     private final boolean failing;
 
     /**
@@ -21,7 +22,8 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
      */
     CommittedWrites(Cache target, ConcordSpringCache cache, boolean failing) {
         super(target);
-        this.cache = cache;
+        this.direct = cache;
+        this.writes = cache.writes;
         this.failing = failing;
     }
 
@@ -32,10 +34,10 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     @Override
     public void put(Object key, @Nullable Object value) {
         if (delays()) {
-            var put = cache.preparePut(key, value);
+            var put = writes.put(key, value, true);
             afterCommit("a put", () -> put, eviction(key));
         } else {
-            cache.put(key, value);
+            direct.put(key, value);
         }
     }
 
@@ -45,22 +47,22 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
             var eviction = eviction(key);
             afterCommit("an eviction", eviction, eviction);
         } else {
-            cache.evict(key);
+            direct.evict(key);
         }
     }
 
     /** Returns the eviction of the key as it is now. */
     private Supplier<Write> eviction(Object key) {
-        var snapshot = cache.results().snapshotKey(key);
-        return () -> cache.prepareEvict(Objects.requireNonNullElse(snapshot.get(), key));
+        var snapshot = writes.cache().results.snapshotKey(key);
+        return () -> writes.eviction(Objects.requireNonNullElse(snapshot.get(), key));
     }
 
     @Override
     public void clear() {
         if (delays()) {
-            afterCommit("a clear", cache::prepareClear, cache::prepareClear);
+            afterCommit("a clear", writes::clearing, writes::clearing);
         } else {
-            cache.clear();
+            direct.clear();
         }
     }
 
@@ -70,11 +72,11 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
         var isDue = new AtomicBoolean(true);
         transaction.atEnd(isDue, outcome -> {
             if (outcome != Outcome.ROLLED_BACK && isDue.getAndSet(false)) {
-                cache.write(transaction, (outcome == Outcome.COMMITTED ? change : ifUnknown).get(), failure -> {
+                writes.sendAtEnd(transaction, (outcome == Outcome.COMMITTED ? change : ifUnknown).get(), failure -> {
                     if (failing) {
                         throw failure;
                     }
-                    cache.failedAfterCommit(what, failure);
+                    writes.cache().failedAfterCommit(what, failure);
                 });
             }
             return CompletableFuture.completedFuture(outcome);

@@ -36,6 +36,7 @@ import org.springframework.cache.transaction.AbstractTransactionSupportingCacheM
  * <p>As a bean of a Spring context, the manager needs no further calls. Elsewhere, call {@link #afterPropertiesSet} to create the
  * named caches, and {@link #destroy} to close the client; entries stay in the cluster.
  */
+@CachedMethod.Undecorated
 public class ConcordCacheManager extends AbstractTransactionSupportingCacheManager
         implements DisposableBean, BeanFactoryAware, BeanNameAware, SmartInitializingSingleton {
     private static final System.Logger LOG = System.getLogger(ConcordCacheManager.class.getName());
@@ -109,7 +110,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     @Override
     public void afterSingletonsInstantiated() {
         if (beans instanceof ConfigurableListableBeanFactory all) {
-            ConcordCachePostProcessor.surroundAll(all);
+            CacheAdvice.surroundAll(all);
             DatabaseWork.prepare(all, () -> getCacheManager().unwrap(ConcordCaches.class));
         }
     }
@@ -149,15 +150,17 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
         return opened.computeIfAbsent(
                 name,
                 missing -> new ConcordSpringCache(
-                        client().cache(name, given.settings(name), given.hasStatistics()),
-                        given.settings(name),
-                        outage,
-                        given));
+                        new MethodCache(
+                                client().cache(name, given.settings(name), given.hasStatistics()),
+                                given.settings(name),
+                                outage,
+                                given.tagResolver()),
+                        given.continuations()));
     }
 
     @Override
     public @Nullable Cache getCache(String name) {
-        MethodCall.resolved(() -> opened.get(name));
+        MethodCall.resolved(() -> ConcordSpringCache.partOf(opened.get(name)));
         return super.getCache(name);
     }
 
@@ -201,8 +204,8 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             evictAtEnd(transaction, tag, true);
         }
         for (var cache : opened.values()) {
-            cache.forgetMiss();
-            cache.results().repeatTagEviction(tag);
+            cache.writes.directMisses().forget();
+            cache.methods.results.repeatTagEviction(tag);
         }
         // Only an open cache can remember the eviction.
         var lenient = !opened.isEmpty() && worksWithoutCluster();
@@ -225,7 +228,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     }
 
     private void evictTagLater(String tag) {
-        opened.values().forEach(cache -> cache.results().evictTagLater(tag));
+        opened.values().forEach(cache -> cache.methods.results.evictTagLater(tag));
     }
 
     /** Returns whether this manager uses local values, and none of its open caches fails during an outage. */
@@ -245,7 +248,8 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
                 if (given.isFailingAfterCommit()) {
                     throw e;
                 }
-                opened.values().forEach(cache -> cache.failedAfterCommit("the eviction of tag '" + tag + "'", e));
+                opened.values()
+                        .forEach(cache -> cache.methods.failedAfterCommit("the eviction of tag '" + tag + "'", e));
             }
             return CompletableFuture.completedFuture(outcome);
         });
@@ -254,7 +258,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     private static void awaitAll(
             Map<String, ConcordSpringCache> opened, Function<CachedResults, CompletionStage<?>> operation) {
         var begun = opened.values().stream()
-                .map(cache -> operation.apply(cache.results()).toCompletableFuture());
+                .map(cache -> operation.apply(cache.methods.results).toCompletableFuture());
         Stages.await(CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new)));
     }
 

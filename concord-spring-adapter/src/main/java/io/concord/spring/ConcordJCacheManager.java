@@ -17,6 +17,7 @@ import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.jcache.JCacheCacheManager;
 
 /** Spring's manager for JCache, with caches that behave like a {@link ConcordSpringCache} with the default settings. */
+@CachedMethod.Undecorated
 public class ConcordJCacheManager extends JCacheCacheManager {
     private final Map<String, ConcordSpringCache> opened = new ConcurrentHashMap<>();
     private final ConcordCacheManagerBuilder defaults = ConcordCacheManager.builder();
@@ -29,7 +30,7 @@ public class ConcordJCacheManager extends JCacheCacheManager {
 
     @Override
     public @Nullable Cache getCache(String name) {
-        MethodCall.resolved(() -> opened.get(name));
+        MethodCall.resolved(() -> ConcordSpringCache.partOf(opened.get(name)));
         return super.getCache(name);
     }
 
@@ -52,7 +53,8 @@ public class ConcordJCacheManager extends JCacheCacheManager {
         var entries = (ConcordCache<Object, Object>) given.getNativeCache();
         entries.useForResults(Eviction.UNSET, false);
         var settings = isAllowNullValues() ? CacheSettings.DEFAULTS : CacheSettings.DEFAULTS.withoutNullValues();
-        var cache = new ConcordSpringCache(entries, settings, outage, defaults);
+        var cache = new ConcordSpringCache(
+                new MethodCache(entries, settings, outage, TagResolver.NONE), defaults.continuations());
         opened.put(cache.getName(), cache);
         return isTransactionAware() ? new CommittedWrites(new View(cache), cache, true) : new View(cache);
     }

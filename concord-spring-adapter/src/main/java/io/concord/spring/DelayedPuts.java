@@ -1,20 +1,21 @@
 package io.concord.spring;
 
-import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Makes a {@link MethodCall} current again for the puts that a decorator delays until the commit, as Spring's {@code
+ * Makes a call current again for the puts that a decorator delays until the commit, as Spring's {@code
  * TransactionAwareCacheManagerProxy} does. Otherwise a load would count as a change. Callbacks without an order run in the order of
  * their registration, so two of them enclose those of the decorator. Loaded only if spring-tx is present.
  */
 final class DelayedPuts implements TransactionSynchronization {
-    private final @Nullable Object value;
-    private @Nullable MethodCall call;
-    private @Nullable MethodCall before;
-    private boolean entered;
+    /** The result that the puts store. */
+    final @Nullable Object value;
+
+    private @Nullable Supplier<Runnable> enter;
+    private @Nullable Runnable leave;
 
     private DelayedPuts(@Nullable Object value) {
         this.value = value;
@@ -30,16 +31,16 @@ final class DelayedPuts implements TransactionSynchronization {
         return puts;
     }
 
-    /** Marks their end. Not needed if all puts have reached their caches. */
-    void end(MethodCall owner) {
+    /**
+     * Marks their end. Not needed if all puts have reached their caches.
+     *
+     * @param call makes the call current, and returns the way back
+     */
+    void end(Supplier<Runnable> call) {
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             return;
         }
-        call = owner;
-        var cache = owner.storingCache();
-        if (cache != null && value != null) {
-            owner.snapshots().ofResult(cache, value);
-        }
+        enter = call;
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCommit() {
@@ -50,10 +51,7 @@ final class DelayedPuts implements TransactionSynchronization {
 
     @Override
     public void afterCommit() {
-        if (call != null) {
-            before = MethodCall.enter(call);
-            entered = true;
-        }
+        leave = enter == null ? null : enter.get();
     }
 
     /** Spring skips the remaining {@code afterCommit} callbacks if one of them throws. */
@@ -63,10 +61,10 @@ final class DelayedPuts implements TransactionSynchronization {
     }
 
     private void leave() {
-        if (entered) {
-            entered = false;
-            MethodCall.enter(before);
-            Objects.requireNonNull(call).settleChanges();
+        var back = leave;
+        leave = null;
+        if (back != null) {
+            back.run();
         }
     }
 }

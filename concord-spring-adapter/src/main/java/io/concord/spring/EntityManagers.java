@@ -46,8 +46,7 @@ record EntityManagers(@Nullable Consumer<EntityManager> given) implements Consum
         for (var resource : TransactionSynchronizationManager.getResourceMap().values()) {
             if (resource instanceof EntityManagerHolder holder) {
                 try {
-                    long opened = openedNanos(holder.getEntityManager());
-                    oldest = OptionalLong.of(DataAge.older(opened, oldest.orElse(opened)));
+                    oldest = DataAge.older(openedNanos(holder.getEntityManager()), oldest);
                 } catch (IllegalStateException closedOrStateless) {
                     // It has no entities.
                 }

@@ -4,6 +4,7 @@ import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongFunction;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
@@ -23,13 +24,13 @@ final class ReactiveTransactions implements TransactionSynchronization {
         this.beganNanos = beganNanos;
     }
 
-    /** Makes the call a part of the subscriber's transaction, if it has one. */
-    static Mono<?> join(MethodCall call) {
+    /** If the subscriber has a transaction, tells the call its start, and takes the call's changes. */
+    static Mono<?> join(LongFunction<CacheTransaction> call) {
         return TransactionSynchronizationManager.forCurrentTransaction()
                 .onErrorComplete(NoTransactionException.class)
                 .filter(TransactionSynchronizationManager::isSynchronizationActive)
                 .map(ReactiveTransactions::of)
-                .doOnNext(joined -> joined.calls.add(call.joinReactive(joined.beganNanos)));
+                .doOnNext(joined -> joined.calls.add(call.apply(joined.beganNanos)));
     }
 
     /** Synchronized, because the calls of one transaction can run on several threads. */

@@ -5,45 +5,20 @@ import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
-import org.springframework.core.MethodClassKey;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
-import org.springframework.util.ConcurrentReferenceHashMap;
 
 /** Finds the type that Spring stores for a method: without {@code Optional}, future or {@code Mono}, and a list for a {@code Flux}. */
 final class ResultTypes {
-    /** Each hit in memory needs the type, and finding it takes longer than the hit. */
-    private static final Map<MethodClassKey, Type> KNOWN = new ConcurrentReferenceHashMap<>();
-
-    private static final Map<MethodClassKey, Type> RETURNED = new ConcurrentReferenceHashMap<>();
-
     /** Ends recursive bounds, such as {@code T extends Comparable<T>}. */
     private static final int DEPTH_MAX = 6;
 
     private ResultTypes() {}
 
-    static Type of(MethodCall call, Class<?> target) {
-        var key = new MethodClassKey(call.getMethod(), target);
-        var type = KNOWN.get(key);
-        if (type == null) {
-            type = find(call.getMethod(), target, call.isAsynchronous());
-            KNOWN.put(key, type);
-        }
-        return type;
-    }
-
-    /** The annotations of JSR-107 store a result as it is. */
-    static Type ofJsr107(Method method, Class<?> target) {
-        return RETURNED.computeIfAbsent(
-                new MethodClassKey(method, target),
-                key -> returned(method, target).getType());
-    }
-
-    private static Type find(Method method, Class<?> target, boolean asynchronous) {
+    static Type content(Method method, Class<?> target, boolean asynchronous) {
         if (KotlinDetector.isSuspendingFunction(method)) {
             return Object.class;
         }
@@ -63,7 +38,7 @@ final class ResultTypes {
     }
 
     /** The bean's own method may declare a narrower type than that of its interface. */
-    private static ResolvableType returned(Method method, Class<?> target) {
+    static ResolvableType returned(Method method, Class<?> target) {
         return resolved(ResolvableType.forMethodReturnType(AopUtils.getMostSpecificMethod(method, target), target), 0);
     }
 

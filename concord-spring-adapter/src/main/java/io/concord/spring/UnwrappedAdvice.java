@@ -1,10 +1,21 @@
 package io.concord.spring;
 
+import java.lang.StackWalker.StackFrame;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.springframework.aop.SpringProxy;
+import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.util.ReflectionUtils;
 
-/** Warns once if Spring's cache advice reads a cache without a {@link MethodCall}. */
+/** Recognizes Spring's cache advice on the stack where it has no {@link MethodCall}. Warns once, and tells its loads from changes. */
 final class UnwrappedAdvice {
     private static final System.Logger LOG = System.getLogger(UnwrappedAdvice.class.getName());
 
@@ -13,6 +24,19 @@ final class UnwrappedAdvice {
 
     /** A walk of the stack takes microseconds, so later reads are only sampled. */
     private static final int SAMPLE = 256;
+
+    private static final StackWalker WALKER =
+            StackWalker.getInstance(Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE), 18);
+
+    /** For a proxy's class, the names of the methods that load, and have no overload that puts. */
+    private static final ClassValue<Set<String>> LOADING = new ClassValue<>() {
+        @Override
+        protected Set<String> computeValue(Class<?> proxy) {
+            var names = methodsWith(CacheableOperation.class, proxy.getSuperclass());
+            names.removeAll(methodsWith(CachePutOperation.class, proxy.getSuperclass()));
+            return names;
+        }
+    };
 
     private final AtomicBoolean warned = new AtomicBoolean();
     private final AtomicLong reads = new AtomicLong();
@@ -31,10 +55,54 @@ final class UnwrappedAdvice {
     }
 
     private static boolean isCalledByAdvice() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.limit(FRAMES_MAX)
-                        .map(StackWalker.StackFrame::getClassName)
-                        .takeWhile(name -> !name.equals(MethodCall.class.getName()))
-                        .anyMatch(name -> name.startsWith(AbstractCacheInvoker.class.getPackageName())));
+        return WALKER.walk(frames -> frames.limit(FRAMES_MAX)
+                .map(StackWalker.StackFrame::getClassName)
+                .takeWhile(name -> !name.equals(MethodCall.class.getName()))
+                .anyMatch(name -> name.startsWith(AbstractCacheInvoker.class.getPackageName())));
+    }
+
+    /** Returns whether the put that this thread makes is certainly a load. Otherwise it would evict the values of all other instances. */
+    static boolean isLoad() {
+        return WALKER.walk(stack -> {
+            var frames = stack.iterator();
+            return isCalledByInterceptor(frames) && isInLoadingMethod(frames);
+        });
+    }
+
+    /** Any other code in between may be a method's body or a callback, which puts for its own reasons. */
+    private static boolean isCalledByInterceptor(Iterator<StackFrame> frames) {
+        while (frames.hasNext()) {
+            var type = frames.next().getDeclaringClass();
+            if (!type.getPackageName().equals(UnwrappedAdvice.class.getPackageName())
+                    && !type.getPackageName().startsWith("org.springframework.cache.")) {
+                return false;
+            }
+            if (type == CacheInterceptor.class) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isInLoadingMethod(Iterator<StackFrame> frames) {
+        while (frames.hasNext()) {
+            var frame = frames.next();
+            if (SpringProxy.class.isAssignableFrom(frame.getDeclaringClass())) {
+                return LOADING.get(frame.getDeclaringClass()).contains(frame.getMethodName());
+            }
+        }
+        return false;
+    }
+
+    private static Set<String> methodsWith(Class<? extends CacheOperation> kind, Class<?> target) {
+        var source = new AnnotationCacheOperationSource(false);
+        var names = new HashSet<String>();
+        ReflectionUtils.doWithMethods(target, method -> {
+            var operations = source.getCacheOperations(method, target);
+            if (operations != null && operations.stream().anyMatch(kind::isInstance)) {
+                names.add(method.getName());
+            }
+        });
+        return names;
     }
 }

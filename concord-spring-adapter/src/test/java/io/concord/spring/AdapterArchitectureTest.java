@@ -2,14 +2,18 @@ package io.concord.spring;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.concord.jcache.ConcordCachingProvider;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the adapter uses only the client's public API. */
+/** Checks that a call passes the adapter in one direction, and reaches only the client's public API. */
 class AdapterArchitectureTest {
     private static final JavaClasses ADAPTER = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -35,6 +39,27 @@ class AdapterArchitectureTest {
                         "io.concord.jcache",
                         "io.concord.jcache.api",
                         "io.concord.spring")
+                .check(ADAPTER);
+    }
+
+    /** Only the manager and its builder know each other. */
+    @Test
+    void no_two_files_of_the_adapter_depend_on_each_other() {
+        slices().assignedFrom(new SliceAssignment() {
+                    @Override
+                    public SliceIdentifier getIdentifierOf(JavaClass type) {
+                        return type.getPackageName().equals("io.concord.spring")
+                                ? SliceIdentifier.of(type.getName().replaceAll("Builder|\\$.*", ""))
+                                : SliceIdentifier.ignore();
+                    }
+
+                    @Override
+                    public String getDescription() {
+                        return "files";
+                    }
+                })
+                .should()
+                .beFreeOfCycles()
                 .check(ADAPTER);
     }
 

@@ -2,6 +2,7 @@ package io.concord.jcache;
 
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.ResultPolicy;
@@ -13,12 +14,13 @@ import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.operation.LocalReads;
 import io.concord.jcache.operation.ResultEntries;
+import io.concord.jcache.result.ResultCall;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore.FillResult;
 import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
 import io.concord.jcache.result.Scope;
-import java.lang.reflect.Type;
+import io.concord.jcache.result.SharedLoads;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +34,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the callers of cached methods to {@link ResultState}: encodes their keys and lets their threads wait. */
+/** Connects the callers of cached methods to {@link ResultCall}: encodes their keys and lets their threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
 sealed class ClusteredResults implements CachedResults, ResultParts.Source permits LocalResults {
@@ -45,7 +47,8 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     private final LocalReads<Object> local;
     private final NearCache near;
     private final Predicate<Key> settled;
-    private final Supplier<@Nullable Type> checkedType;
+    private final SharedLoads loads;
+    final CallContext call;
 
     ClusteredResults(ClusteredCache<Object, Object> cache, ResultEntries entries, ResultState state) {
         var background = entries.background();
@@ -59,7 +62,31 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         this.local = cache.open().local();
         this.near = background.wiring().store().near();
         this.settled = state::isSettled;
-        this.checkedType = () -> entries.checked(policy.resultType());
+        this.loads = new SharedLoads(state);
+        this.call = policy;
+    }
+
+    ClusteredResults(ClusteredResults same, CallContext call) {
+        this.cache = same.cache;
+        this.steps = same.steps;
+        this.policy = same.policy;
+        this.entries = same.entries;
+        this.state = same.state;
+        this.snapshots = same.snapshots;
+        this.local = same.local;
+        this.near = same.near;
+        this.settled = same.settled;
+        this.loads = same.loads;
+        this.call = call;
+    }
+
+    @Override
+    public CachedResults in(CallContext context) {
+        return new ClusteredResults(this, context);
+    }
+
+    private ResultCall rules() {
+        return new ResultCall(state, call);
     }
 
     @Override
@@ -68,7 +95,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     }
 
     Slot slot(Object key, Caller caller) {
-        return entries.slot(key, caller, policy.resultType());
+        return entries.slot(key, caller, call.resultType());
     }
 
     List<Key> aliases(Slot slot) {
@@ -80,11 +107,13 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     }
 
     @Nullable Object localHit(Object key) {
-        return skipsCopies() || state.hasPrivateState() ? null : local.read(entries.stored(key), settled, checkedType);
+        return skipsCopies() || ResultCall.hasPrivateState(call)
+                ? null
+                : local.read(entries.stored(key), settled, () -> entries.checked(call.resultType()));
     }
 
     private boolean skipsCopies() {
-        return near.isBounded() && policy.isLoading();
+        return near.isBounded() && call.isLoading();
     }
 
     @Override
@@ -143,7 +172,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         var slot = readable(key, caller);
         return slot == null
                 ? CompletableFuture.completedFuture(null)
-                : state.read(slot).thenApply(ReadResult::value);
+                : rules().read(slot).thenApply(ReadResult::value);
     }
 
     private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> untimed) {
@@ -155,7 +184,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         }
         return slot == null
                 ? CompletableFuture.completedFuture(loader).thenComposeAsync(Supplier::get, caller)
-                : state.readOrLoad(slot, loader);
+                : loads.readOrLoad(call, slot, loader);
     }
 
     /** Returns null if the key cannot be stored and that counts as a miss. */
@@ -199,7 +228,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
 
     private CompletionStage<?> evictAll(Object key, Collection<Key> names) {
         return CompletableFuture.allOf(names.stream()
-                .map(name -> state.evict(entries.slot(key, name, steps, null)).toCompletableFuture())
+                .map(name -> rules().evict(entries.slot(key, name, steps, null)).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -240,7 +269,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
 
     @Override
     public CompletionStage<?> fill(Object key, Object value, long stamp) {
-        return write(key, slot -> state.fill(slot, value, stamp)).exceptionally(failure -> {
+        return write(key, slot -> rules().fill(slot, value, stamp)).exceptionally(failure -> {
             entries.notStored(failure);
             policy.notStored(failure);
             return null;
@@ -249,17 +278,17 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
 
     @Override
     public CompletionStage<?> fillOrEvict(Object key, Object value, long stamp) {
-        return change(key, slot -> state.fillOrEvict(slot, value, stamp));
+        return change(key, slot -> rules().fillOrEvict(slot, value, stamp));
     }
 
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags) {
-        return change(key, slot -> state.put(slot, value, tags));
+        return change(key, slot -> rules().put(slot, value, tags));
     }
 
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
-        return change(key, slot -> state.put(slot, value, tags, stamp));
+        return change(key, slot -> rules().put(slot, value, tags, stamp));
     }
 
     @Override
@@ -267,7 +296,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         var tags = policy.tags(key, value);
         try {
             var slot = slotToCreate(key);
-            return state.create(slot, () -> create(slot, value, tags)).thenApply(FillResult::existing);
+            return rules().create(slot, () -> create(slot, value, tags)).thenApply(FillResult::existing);
         } catch (UnsupportedKeyException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -275,7 +304,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
 
     /** The caller relies on an entry, so the rules of JCache for keys apply. */
     Slot slotToCreate(Object key) {
-        return entries.slot(key, entries.name(key), steps, policy.resultType());
+        return entries.slot(key, entries.name(key), steps, call.resultType());
     }
 
     CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags) {
@@ -304,12 +333,12 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
 
     @Override
     public CompletionStage<Boolean> evict(Object key) {
-        return change(key, state::evict);
+        return change(key, rules()::evict);
     }
 
     @Override
     public CompletionStage<Boolean> clear() {
-        return state.clear();
+        return rules().clear();
     }
 
     @Override
@@ -319,7 +348,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
 
     @Override
     public void repeatTagEviction(String tag) {
-        state.repeatTagEviction(tag);
+        rules().repeat(new Scope.Tagged(tag));
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.concord.jcache;
 
 import io.concord.core.model.Key;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.local.LocalEntries;
 import io.concord.jcache.local.LocalSlot;
 import io.concord.jcache.local.ResultParts;
 import io.concord.jcache.management.CacheStatistics;
 import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.ResultEntries;
+import io.concord.jcache.result.ResultCall;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore.FillResult;
 import io.concord.jcache.result.ResultStore.Slot;
@@ -29,6 +32,17 @@ final class LocalResults extends ClusteredResults {
         super(cache, entries, state);
         this.values = values;
         this.statistics = cache.open().wiring().statistics();
+    }
+
+    private LocalResults(LocalResults same, CallContext call) {
+        super(same, call);
+        this.values = same.values;
+        this.statistics = same.statistics;
+    }
+
+    @Override
+    public CachedResults in(CallContext context) {
+        return new LocalResults(this, context);
     }
 
     @Override
@@ -57,7 +71,7 @@ final class LocalResults extends ClusteredResults {
 
     @Override
     public @Nullable Object get(Object key) {
-        var value = state.hasPrivateState() ? null : values.readFromMemory(key, state, ABSENT);
+        var value = ResultCall.hasPrivateState(call) ? null : values.readFromMemory(key, state, ABSENT);
         if (value == ABSENT) {
             statistics.localMiss();
             return null;
@@ -67,7 +81,9 @@ final class LocalResults extends ClusteredResults {
 
     @Override
     @Nullable Object localHit(Object key) {
-        return isLocal() && !state.hasPrivateState() ? values.readFromMemory(key, state, null) : super.localHit(key);
+        return isLocal() && !ResultCall.hasPrivateState(call)
+                ? values.readFromMemory(key, state, null)
+                : super.localHit(key);
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * together: {@link #beforeCommit} and {@link #end} send one batch each. Thread-safe, because a timeout may end it on another thread.
  */
 public final class CacheTransaction {
-    private static final ThreadLocal<@Nullable Writing> WRITING = new ThreadLocal<>();
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
 
     /** Keeps a large transaction from filling the queue of the connection. */
@@ -45,37 +44,11 @@ public final class CacheTransaction {
         int size();
     }
 
-    /** A {@link #write} that runs on this thread. Not for adapters. */
-    public static final class Writing {
-        private final CacheTransaction transaction;
-        private final boolean mayDefer;
-        private final boolean isAtEnd;
-        private boolean isDeferred;
-
-        private Writing(CacheTransaction transaction, boolean mayDefer, boolean isAtEnd) {
-            this.transaction = transaction;
-            this.mayDefer = mayDefer;
-            this.isAtEnd = isAtEnd;
-        }
-
-        public static @Nullable Writing current() {
-            return WRITING.get();
-        }
-
-        public CacheTransaction transaction() {
-            return transaction;
-        }
-
-        /** Returns whether the change may wait for the next batch. If so, its stage must complete with that batch. */
-        public boolean defer() {
-            isDeferred = mayDefer;
-            return mayDefer;
-        }
-
-        /** Returns whether the work of {@link #atEnd} makes the change, so that the adapter still waits for it. */
-        public boolean isAtEnd() {
-            return isAtEnd;
-        }
+    /** What may become of the change of a {@link #write}, and what has. */
+    private enum Delay {
+        FORBIDDEN,
+        ALLOWED,
+        TAKEN
     }
 
     private enum Phase {
@@ -90,6 +63,7 @@ public final class CacheTransaction {
     private final Map<Object, Function<Outcome, CompletionStage<?>>> endings = new LinkedHashMap<>();
     private final Queue<Runnable> waits = new ConcurrentLinkedQueue<>();
     private final ReentrantLock writing = new ReentrantLock();
+    private Delay delay = Delay.FORBIDDEN;
     private volatile Phase phase = Phase.OPEN;
     private volatile Outcome outcome = Outcome.COMMITTED;
     private volatile @Nullable Changes changes;
@@ -105,7 +79,7 @@ public final class CacheTransaction {
     }
 
     /**
-     * Creates a transaction whose changes wait for the next batch. Until then, only reads with this {@link ResultPolicy#transaction}
+     * Creates a transaction whose changes wait for the next batch. Until then, only reads with this {@link CallContext#transaction}
      * see them. It must be ended.
      *
      * @param outer a transaction that can still fail after this one has committed; null if there is none
@@ -122,29 +96,38 @@ public final class CacheTransaction {
     }
 
     /**
-     * Makes one change with {@link CachedResults}.
+     * Makes one change with {@link CachedResults}, whose context must have this transaction.
      *
      * @param atOnce whether the change must not wait for the next batch
      * @param waiting gets the stage of the change: now if the change was sent, and otherwise from the method that sends it
      */
     public void write(boolean atOnce, Supplier<CompletionStage<?>> change, Consumer<CompletionStage<?>> waiting) {
         var open = open();
-        var before = WRITING.get();
         CompletionStage<?> stage;
         open.writing.lock();
+        var around = open.delay;
         try {
-            var own = new Writing(open, !atOnce && open.defers(), open.phase == Phase.ENDING);
-            WRITING.set(own);
+            open.delay = atOnce ? Delay.FORBIDDEN : Delay.ALLOWED;
             stage = change.get();
-            if (own.isDeferred) {
+            if (open.delay == Delay.TAKEN) {
                 open.waits.add(() -> waiting.accept(stage));
                 return;
             }
         } finally {
-            WRITING.set(before);
+            open.delay = around;
             open.writing.unlock();
         }
         waiting.accept(stage);
+    }
+
+    /** Returns whether the change of this thread's {@link #write} may wait for the next batch. If so, it must. Not for adapters. */
+    public boolean defer() {
+        var open = open();
+        if (!open.writing.isHeldByCurrentThread() || open.delay == Delay.FORBIDDEN || !defers()) {
+            return false;
+        }
+        open.delay = Delay.TAKEN;
+        return true;
     }
 
     /** Lets a change on another thread finish first. */
@@ -306,10 +289,10 @@ public final class CacheTransaction {
     /** @deprecated Use {@link #copyTo} to join the parts of a transaction, and {@link #end} the whole. */
     @Deprecated
     public CompletionStage<?> start(Outcome how, Consumer<CompletableFuture<?>> waiter) {
-        var group = WRITING.get();
+        var group = ChangeGroup.collecting();
         var own = changes;
-        if (group != null && own != null && !group.transaction.equals(this)) {
-            own.copyTo(group.transaction);
+        if (group != null && own != null) {
+            own.copyTo(group);
         }
         return end(how, waiter);
     }

@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  * never undoes a change, and a change that fails removes the old value as soon as possible. Thread-safe.
  *
  * <p>Each {@code get} counts as one hit or one miss. A change acts at once, unless {@link CacheTransaction#write} leaves it
- * to the next batch. The {@link ResultPolicy#transaction transaction} of the policy sends it again at its end.
+ * to the next batch. The {@link CallContext#transaction transaction} of its call sends it again at its end.
  */
 public interface CachedResults {
+    /** Returns the same results for the operations of one call. Otherwise the policy is their context. */
+    default CachedResults in(CallContext call) {
+        return this;
+    }
+
     /** Returns whether values stay in this instance now, so that a hit or a miss usually needs no request. */
     default boolean isLocal() {
         return false;

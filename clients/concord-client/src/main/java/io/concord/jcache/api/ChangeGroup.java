@@ -1,8 +1,6 @@
 package io.concord.jcache.api;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Deprecated
 public final class ChangeGroup {
+    private static final ThreadLocal<@Nullable CacheTransaction> COLLECTING = new ThreadLocal<>();
+
     private final CacheTransaction changes = new CacheTransaction();
 
     /** Not used any more: {@link ResultPolicy#atTransactionEnd} decides how the caller waits. */
@@ -30,12 +30,19 @@ public final class ChangeGroup {
     }
 
     /** Runs a step, and adds the changes of {@link CachedResults} that it starts on this thread. */
-    // Justification: the result is the step's, which may be null.
-    @SuppressWarnings("NullAway")
     public <T> T collect(Supplier<T> step) {
-        var result = new AtomicReference<T>();
-        changes.write(true, () -> CompletableFuture.completedFuture(result.getAndSet(step.get())), started -> {});
-        return result.get();
+        var before = COLLECTING.get();
+        COLLECTING.set(changes);
+        try {
+            return step.get();
+        } finally {
+            COLLECTING.set(before);
+        }
+    }
+
+    /** Returns the changes of the group that collects on this thread, or null. Not for adapters. */
+    public static @Nullable CacheTransaction collecting() {
+        return COLLECTING.get();
     }
 
     /** Sends nothing for a single change, or if there is no new change since the last call. */

@@ -1,5 +1,6 @@
 package io.concord.jcache.api;
 
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -30,7 +31,7 @@ public final class DataAge {
     }
 
     /** Returns the earlier of two times. */
-    public static long older(long oneNanos, long otherNanos) {
-        return oneNanos - otherNanos < 0 ? oneNanos : otherNanos;
+    public static OptionalLong older(long nanos, OptionalLong other) {
+        return other.isPresent() && other.getAsLong() - nanos < 0 ? other : OptionalLong.of(nanos);
     }
 }

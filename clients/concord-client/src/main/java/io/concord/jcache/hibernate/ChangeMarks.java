@@ -3,7 +3,6 @@ package io.concord.jcache.hibernate;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
-import io.concord.core.operation.DataOutcome;
 import io.concord.jcache.local.LocalCache;
 import io.concord.jcache.operation.RowRequests;
 import java.util.Deque;
@@ -36,6 +35,7 @@ final class ChangeMarks {
     private static final AtomicLong NUMBERS = new AtomicLong();
 
     private final RowRequests requests;
+    private final RegionPolicy policy;
 
     /** Names are reused, because each one takes a place in the cluster's table of invalidations. */
     private final Deque<Key> freeNames = new ConcurrentLinkedDeque<>();
@@ -67,7 +67,8 @@ final class ChangeMarks {
         }
     }
 
-    ChangeMarks(RowRequests requests) {
+    ChangeMarks(RowRequests requests, RegionPolicy policy) {
+        this.policy = policy;
         this.requests = requests;
     }
 
@@ -110,13 +111,16 @@ final class ChangeMarks {
         return name;
     }
 
-    /** Completes with the revision of the mark. */
-    CompletionStage<Long> set(Key name, Stream<String> marked) {
-        return requests.put(name, marked.collect(Collectors.joining(" ")), Expiry.after(LIFE_MILLIS))
-                .thenApply(DataOutcome.Stamped::revision);
+    CompletionStage<?> set(Key name, List<String> marked) {
+        return requests.put(name, String.join(" ", marked), Expiry.after(LIFE_MILLIS))
+                .thenApply(written -> true)
+                .exceptionallyCompose(
+                        failure -> policy.tolerates("can keep an old row if this JVM dies during a commit", failure)
+                                ? CompletableFuture.completedFuture(false)
+                                : CompletableFuture.failedFuture(failure));
     }
 
-    CompletionStage<?> remove(Key name) {
-        return requests.delete(name).thenRun(() -> freeNames.push(name));
+    void free(Key name) {
+        freeNames.push(name);
     }
 }

@@ -1,17 +1,21 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
+import io.concord.core.operation.DataOutcome.Stamped;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.Outage;
-import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.codec.Labelled;
 import io.concord.jcache.local.LocalCache;
 import io.concord.jcache.local.LocalEntries;
 import io.concord.jcache.local.ResultParts;
 import io.concord.jcache.management.CacheActivity;
 import io.concord.jcache.operation.RowRequests;
+import io.concord.jcache.result.Change;
+import io.concord.jcache.result.ChangeSet;
+import io.concord.jcache.result.ResultStore.Put;
 import io.concord.jcache.result.Scope;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -62,7 +67,7 @@ final class RegionCache {
         this.parts = ResultParts.of(results);
         this.activity = parts.shared().activity();
         this.requests = new RowRequests(parts.shared().background());
-        this.marks = new ChangeMarks(requests);
+        this.marks = new ChangeMarks(requests, policy);
         this.fills = new BackgroundFills(requests, policy, this::name);
         this.copies = new PrivateValues(policy::notStored);
         this.sharedLabel = sharedLabel;
@@ -103,7 +108,7 @@ final class RegionCache {
     }
 
     boolean hasPendingEvictions() {
-        return parts.state().hasPendingEvictions();
+        return !parts.state().isSettled(Scope.ALL);
     }
 
     Set<Object> changing() {
@@ -187,11 +192,6 @@ final class RegionCache {
         return snapshot != null && snapshot.allows(fingerprint, start) && storeWithStamp.test(snapshot.stampFor(start));
     }
 
-    /** Lets the next fill of the key ask the cluster. */
-    void expectRefresh(Object key) {
-        fills.forget(key);
-    }
-
     /** Returns the marks for a load, or null after a failure. A local cache asks the cluster only if the key has changed lately. */
     ChangeMarks.@Nullable Snapshot marksFor(int fingerprint, TransactionStart start) {
         var local = local();
@@ -248,28 +248,84 @@ final class RegionCache {
                 version);
     }
 
-    /** Sends a write that invalidates a key. If it fails, or is not sent in an outage, an eviction is resent later. */
-    <T> CompletableFuture<T> change(Object key, Scope scope, Supplier<CompletionStage<T>> write) {
+    /** Drops the fill that may wait for a key, and lets the next one ask the cluster. */
+    void forgetFill(Object key) {
         fills.forget(key == ALL ? null : key);
-        if (policy.isOffline()) {
-            parts.state().evictLater(scope);
-            return CompletableFuture.failedFuture(new UnavailableException("the cluster is unavailable", null));
+    }
+
+    List<Change> evictions(Object key) {
+        forgetFill(key);
+        return key == ALL
+                ? List.of(Change.evicting(parts.state(), Scope.ALL, null))
+                : names(key).stream().map(this::eviction).toList();
+    }
+
+    private Change eviction(Key name) {
+        return Change.evicting(
+                parts.state(),
+                new Scope.One(name),
+                () -> requests.evict(name, 0).thenApply(Stamped::existed));
+    }
+
+    /**
+     * Returns the put of a key, and the evictions of the names that earlier clients have for it.
+     *
+     * @param store runs after the last batch, if no other change has come since the stamp
+     */
+    List<Change> put(Object key, long stamp, LongConsumer store) {
+        forgetFill(key);
+        var names = names(key);
+        return names.stream()
+                .map(name -> name.equals(names.iterator().next())
+                        ? Change.putting(parts.state(), new Scope.One(name), new RowPut(requests, name, store), stamp)
+                        : eviction(name))
+                .toList();
+    }
+
+    private record RowPut(RowRequests requests, Key name, LongConsumer value) implements Put {
+        @Override
+        public CompletionStage<Long> evict(long since) {
+            return requests.evict(name, Math.max(0, since))
+                    .thenApply(evicted -> evicted.unchanged() || since == ANY_TIME ? evicted.stamp() : CHANGED);
         }
-        return parts.state().change(scope, write).toCompletableFuture();
+
+        @Override
+        public CompletionStage<?> store(long stamp) {
+            value.accept(stamp);
+            return CompletableFuture.completedFuture(true);
+        }
+    }
+
+    List<Change> timestamps(Object table, long timestamp) {
+        return names(table).stream()
+                .map(name -> note(name, () -> requests.put(name, timestamp, Expiry.never())))
+                .toList();
+    }
+
+    Change note(Key name, Supplier<CompletionStage<?>> write) {
+        return Change.noting(parts.state(), new Scope.One(name), write);
+    }
+
+    /** Adds changes to a set. In an outage, they are only remembered as evictions. Completes when they were first sent. */
+    CompletableFuture<?> add(ChangeSet set, List<Change> changes) {
+        if (policy.isOffline()) {
+            changes.forEach(change -> parts.state().evictLater(change.scope));
+            return CompletableFuture.completedFuture(false);
+        }
+        changes.forEach(set::add);
+        return Change.sent(changes);
     }
 
     CompletableFuture<?> evict(Object key) {
-        return key == ALL
-                ? change(ALL, Scope.ALL, () -> parts.shared().discard(Scope.ALL))
-                : CompletableFuture.allOf(names(key).stream()
-                        .map(name -> change(key, new Scope.One(name), () -> requests.evict(name, 0)))
-                        .toArray(CompletableFuture<?>[]::new));
+        var set = new ChangeSet();
+        var sent = add(set, evictions(key));
+        set.settle();
+        return sent;
     }
 
     /** Never fails, because the database may have committed. */
     CompletableFuture<?> evictAfterCommit(Object key) {
-        return evict(key)
-                .handle((done, failure) -> failure == null || policy.tolerates(RegionChanges.NOT_EVICTED, failure));
+        return policy.atTransactionEnd(evict(key)).toCompletableFuture();
     }
 
     /** Completes when the waiting fills and evictions were sent. */

@@ -1,79 +1,26 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
-import io.concord.core.operation.DataOutcome;
-import io.concord.jcache.result.Scope;
-import java.util.Collection;
-import java.util.HashSet;
+import io.concord.jcache.result.Change;
+import io.concord.jcache.result.ChangeSet;
+import io.concord.jcache.result.ResultStore.Put;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hibernate.cache.spi.support.SimpleTimestamper;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of one transaction in one region, and the requests before and after its commit. Guarded by its {@link TransactionContext}. */
+/** The rows that one transaction changes in one region, and their entries in its {@link ChangeSet}. Guarded by its {@link TransactionContext}. */
 final class RegionChanges {
-    static final String NOT_EVICTED = "could not evict an entry";
-
-    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
-
-    final RegionCache region;
-    private final Map<Object, Change> changes = new LinkedHashMap<>();
+    private final RegionCache region;
+    private final Map<Object, RowChange> rows = new LinkedHashMap<>();
     private final long manualEvictions;
     private @Nullable Key mark;
-
-    /** The change of one key. */
-    static final class Change {
-        /** Whether no transaction can have seen the row, so that it needs no mark. */
-        boolean isInsert = true;
-
-        /** Whether the key is a table. Earlier clients read the time of its last change. */
-        boolean isTable;
-
-        /** Whether this transaction has inserted the entity, so that no other one can change it before the commit. */
-        boolean isNewRow;
-
-        /** The value of a new row as it was last written or loaded, if it is known. */
-        @Nullable Object uncommitted;
-
-        /** The committed value, if it is known. */
-        @Nullable Object value;
-
-        @Nullable Object version;
-
-        private final Object key;
-        private final Set<Key> names;
-
-        /** The value is stored if no other change has come after this stamp. */
-        private volatile long stamp;
-
-        /** Whether another change has come between the first stamp and the commit. */
-        private volatile boolean hasConflict;
-
-        private final Set<RegionCache> clearedOnConflict = new HashSet<>();
-
-        private Change(Object key, Set<Key> names, long stamp) {
-            this.key = key;
-            this.names = names;
-            this.stamp = stamp;
-        }
-
-        /** Demands that a region is cleared if another transaction changes this key between the stamp and the commit. */
-        void clearOnConflict(RegionCache dependent, long since) {
-            clearedOnConflict.add(dependent);
-            stamp = since;
-        }
-
-        /** The other names are those of earlier clients. */
-        private boolean isStoredAs(Key name) {
-            return names.iterator().next().equals(name);
-        }
-    }
+    private volatile boolean isCommitted;
 
     RegionChanges(RegionCache region) {
         this.region = region;
@@ -81,124 +28,115 @@ final class RegionChanges {
     }
 
     int size() {
-        return changes.size();
+        return rows.size();
     }
 
     private boolean hasAll() {
-        return changes.containsKey(RegionCache.ALL);
+        return rows.containsKey(RegionCache.ALL);
     }
 
     private boolean knowsValues() {
         return !hasAll() && manualEvictions == region.manualEvictions.get();
     }
 
-    @Nullable Change newRow(Object key) {
-        var change = changes.get(key);
-        return change != null && change.isNewRow && knowsValues() ? change : null;
+    @Nullable RowChange newRow(Object key) {
+        var row = rows.get(key);
+        return row != null && row.isNewRow && knowsValues() ? row : null;
     }
 
-    Change of(Object key, TransactionStart start) {
-        return changes.computeIfAbsent(hasAll() ? RegionCache.ALL : key, added -> {
+    RowChange of(Object key, TransactionStart start) {
+        return rows.computeIfAbsent(hasAll() ? RegionCache.ALL : key, added -> {
             region.beginChange(added);
-            return new Change(added, added == RegionCache.ALL ? Set.of() : region.names(added), start.stamp());
+            return new RowChange(start.stamp());
         });
     }
 
-    /** Marks and evicts the keys. The database holds the locks of their rows by now. */
-    CompletableFuture<?> beforeCommit() {
-        var old = changes.values().stream().filter(change -> !change.isInsert).toList();
-        if ((old.isEmpty() && !hasAll()) || region.policy.isOffline() || mark != null) {
-            return DONE;
-        }
-        mark = region.marks.takeName();
-        var marked = region.marks
-                .set(
-                        mark,
-                        hasAll()
-                                ? Stream.of(ChangeMarks.ALL)
-                                : old.stream()
-                                        .flatMap(change -> change.names.stream())
-                                        .map(name -> Integer.toString(name.fingerprint())))
-                .exceptionallyCompose(failure ->
-                        region.policy.tolerates("can keep an old row if this JVM dies during a commit", failure)
-                                ? CompletableFuture.completedFuture(0L)
-                                : CompletableFuture.failedFuture(failure))
-                .toCompletableFuture();
-        if (hasAll()) {
-            return marked.thenCompose(revision -> region.evict(RegionCache.ALL));
-        }
-        long timestamp = SimpleTimestamper.next() + SimpleTimestamper.timeOut();
-        // An eviction that has overtaken the mark is repeated.
-        return each(
-                old,
-                (change, name) -> evict(change, name, timestamp)
-                        .thenCompose(first -> marked.thenCompose(revision -> first.revision() >= revision
-                                ? CompletableFuture.completedFuture(first)
-                                : evict(change, name, timestamp)))
-                        .thenAccept(evicted -> {
-                            if (change.isStoredAs(name)) {
-                                change.hasConflict = !evicted.unchanged();
-                                change.stamp = evicted.stamp();
-                            }
-                        }));
+    private Stream<Object> keys() {
+        return hasAll() ? Stream.of(RegionCache.ALL) : rows.keySet().stream();
     }
 
-    /** Evicts the keys, also after a failure: a commit that throws may have happened. Removes the mark, and stores the new values. */
-    CompletableFuture<?> afterCompletion(boolean committed) {
-        var name = mark;
-        Supplier<CompletableFuture<?>> unmark = () -> name == null || region.policy.isOffline()
-                ? DONE
-                : region.marks.remove(name).toCompletableFuture();
-        if (hasAll()) {
-            return region.evict(RegionCache.ALL).thenCompose(cleared -> unmark.get());
+    private RowChange row(Object key) {
+        return Objects.requireNonNull(rows.get(key));
+    }
+
+    /** Adds the rows that others can have seen, and their mark. Completes when they were sent. */
+    CompletableFuture<?> beforeCommit(ChangeSet set) {
+        var old = keys().filter(key -> hasAll() || !row(key).isInsert).toList();
+        var changes = new ArrayList<Change>();
+        if (old.isEmpty() || region.policy.isOffline() || mark != null) {
+            return CompletableFuture.completedFuture(false);
         }
-        long timestamp = SimpleTimestamper.next();
-        var evictions = each(
-                changes.values(),
-                (change, each) -> evict(change, each, timestamp).thenAccept(evicted -> {
-                    if (change.isStoredAs(each) && !change.hasConflict && evicted.unchanged()) {
-                        change.clearedOnConflict.clear();
-                    }
-                    if (committed
-                            && knowsValues()
-                            && change.value != null
-                            && change.isStoredAs(each)
-                            && evicted.unchanged()) {
-                        region.store(change.key, change.value, change.version, evicted.stamp());
-                    }
-                }));
-        // Many evictions take several batches, and the removal could overtake one.
-        return size() > 100
-                ? evictions.thenCompose(evicted -> unmark.get())
-                : CompletableFuture.allOf(evictions, unmark.get());
+        for (var key : old) {
+            // The database holds the lock of the row by now, so an earlier change does not outdate its value.
+            long stamp = row(key).clearedOnConflict.isEmpty() ? Put.ANY_TIME : row(key).stamp;
+            changes.addAll(changesOf(key, stamp, SimpleTimestamper.timeOut()));
+        }
+        var name = region.marks.takeName();
+        mark = name;
+        var marked = hasAll()
+                ? List.of(ChangeMarks.ALL)
+                : old.stream()
+                        .flatMap(key -> region.names(key).stream())
+                        .map(each -> Integer.toString(each.fingerprint()))
+                        .toList();
+        changes.add(region.note(name, () -> region.marks.set(name, marked)));
+        changes.forEach(set::add);
+        return Change.sent(changes);
+    }
+
+    /** Adds the other rows, and the removal of the mark. That is needed after a failure, too: a commit that throws may have happened. */
+    void afterCompletion(ChangeSet set, boolean committed) {
+        isCommitted = committed;
+        var changes = new ArrayList<Change>();
+        keys().forEach(key -> {
+            region.forgetFill(key);
+            if (!row(key).isInChangeSet || row(key).isTable) {
+                changes.addAll(changesOf(key, row(key).stamp, 0));
+            }
+        });
+        var name = mark;
+        if (name == null) {
+            region.add(set, changes);
+        } else {
+            // Even in an outage, because these replace the notes of the first batch.
+            changes.forEach(set::add);
+            set.add(region.note(name, () -> region.requests.delete(name)));
+        }
+    }
+
+    private List<Change> changesOf(Object key, long stamp, long lockedTicks) {
+        var row = row(key);
+        row.isInChangeSet = true;
+        if (key == RegionCache.ALL) {
+            return region.evictions(key);
+        }
+        if (row.isTable) {
+            return region.timestamps(key, SimpleTimestamper.next() + lockedTicks);
+        }
+        return region.put(key, stamp, unchangedSince -> {
+            row.isUnchanged = true;
+            if (isCommitted && knowsValues() && row.value != null) {
+                region.store(key, row.value, row.version, unchangedSince);
+            }
+        });
     }
 
     /** Returns the regions that a conflict makes old. An eviction that has failed counts as one. Call it after the last request. */
     Stream<RegionCache> conflicts() {
-        return changes.values().stream().flatMap(change -> change.clearedOnConflict.stream());
+        return rows.values().stream().filter(row -> !row.isUnchanged).flatMap(row -> row.clearedOnConflict.stream());
     }
 
-    /** Lets this JVM use the keys again. */
+    /** Lets this JVM use the keys and the mark's name again. */
     void release() {
-        changes.values().stream()
-                .filter(change -> !change.isInsert || change.key == RegionCache.ALL)
-                .forEach(change -> region.countEviction(change.key));
-        changes.keySet().forEach(region::endChange);
-    }
-
-    private CompletableFuture<DataOutcome.Stamped> evict(Change change, Key name, long timestamp) {
-        return region.change(
-                change.key,
-                new Scope.One(name),
-                () -> change.isTable
-                        ? region.requests.put(name, timestamp, Expiry.never())
-                        : region.requests.evict(name, change.stamp));
-    }
-
-    private static CompletableFuture<?> each(
-            Collection<Change> some, BiFunction<Change, Key, CompletableFuture<?>> request) {
-        return CompletableFuture.allOf(some.stream()
-                .flatMap(change -> change.names.stream().map(name -> request.apply(change, name)))
-                .toArray(CompletableFuture<?>[]::new));
+        rows.forEach((key, row) -> {
+            if (!row.isInsert || key == RegionCache.ALL) {
+                region.countEviction(key);
+            }
+            region.endChange(key);
+        });
+        // A removal that is sent later must not hit the mark of another transaction.
+        if (mark != null && !region.policy.isOffline() && !region.hasPendingEvictions()) {
+            region.marks.free(mark);
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.concord.jcache.api.ResultPolicy;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides what a failure means for one region. Only an outage with {@code on-unavailable=fail} reaches the application. */
 final class RegionPolicy implements ResultPolicy {
+    static final String NOT_EVICTED = "could not evict an entry";
+
     private static final System.Logger LOG = System.getLogger(RegionPolicy.class.getName());
 
     private final String region;
@@ -55,6 +58,13 @@ final class RegionPolicy implements ResultPolicy {
     @Override
     public void notStored(Throwable failure) {
         tolerates("does not cache some values", failure);
+    }
+
+    /** Never fails, because the database may have committed. */
+    @Override
+    public CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
+        var ended = write.handle((done, failure) -> failure == null || tolerates(NOT_EVICTED, failure));
+        return isOffline() ? CompletableFuture.completedFuture(false) : ended;
     }
 
     /** Logs a failure with its consequence, once for each kind. Returns whether the application may continue. */

@@ -100,7 +100,7 @@ abstract class RowAccess extends AbstractCachedDomainDataAccess {
         TransactionContext.of(session).loaded(cache, key);
         boolean refreshes = session.getCacheMode() == CacheMode.REFRESH;
         if (refreshes) {
-            cache.expectRefresh(key);
+            cache.forgetFill(key);
         }
         long timestamp = timestamp(session);
         Predicate<Object> replaces = cached -> refreshes

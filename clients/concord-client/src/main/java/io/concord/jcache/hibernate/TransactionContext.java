@@ -1,5 +1,7 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.result.ChangeSet;
 import io.concord.transport.StoreConnection;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
@@ -12,9 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.hibernate.SessionEventListener;
 import org.hibernate.cache.spi.CacheTransactionSynchronization;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -23,8 +23,8 @@ import org.hibernate.resource.transaction.spi.TransactionObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The start and the changes of a session's transaction. The changes reach the cluster in one batch before the database's commit, and
- * in one after it. Without a transaction, each change is evicted at once. A timeout can end a transaction on another thread.
+ * The start and the changes of a session's transaction. Its {@link ChangeSet} sends them before the database's commit, and
+ * after it. Without a transaction, each change is evicted at once. A timeout can end a transaction on another thread.
  */
 final class TransactionContext implements CacheTransactionSynchronization {
     /** Beyond this many changed keys, a region is cleared. */
@@ -51,6 +51,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
     private final StoreConnection connection;
     private final ConcordRegionFactory regions;
     private final Map<RegionCache, RegionChanges> changes = new LinkedHashMap<>();
+    private final ChangeSet changeSet = new ChangeSet();
     private final List<Runnable> waitingFills = new ArrayList<>();
     private final Set<Object> newElements = Collections.newSetFromMap(new IdentityHashMap<>(0));
     private TransactionStart start;
@@ -181,7 +182,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
     }
 
     /** Records a change. Returns whether the end of a transaction will evict it. */
-    synchronized boolean change(RegionCache region, Object key, Consumer<RegionChanges.Change> details) {
+    synchronized boolean change(RegionCache region, Object key, Consumer<RowChange> details) {
         boolean isDeferred = !changes.isEmpty() || (isJoined && session.isTransactionInProgress());
         var own = changes.computeIfAbsent(region, RegionChanges::new);
         var change = own.of(key, start);
@@ -199,7 +200,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
     }
 
     /** Returns the change of an entity that this transaction has inserted, or null. */
-    synchronized RegionChanges.@Nullable Change newRow(RegionCache region, Object key) {
+    synchronized @Nullable RowChange newRow(RegionCache region, Object key) {
         var own = changes.get(region);
         return own == null ? null : own.newRow(key);
     }
@@ -214,8 +215,10 @@ final class TransactionContext implements CacheTransactionSynchronization {
     }
 
     private synchronized void markChanges() {
-        sendAll(RegionChanges::beforeCommit)
-                .forEach((own, sent) -> own.region.policy.await(sent, RegionChanges.NOT_EVICTED));
+        var sent = new LinkedHashMap<RegionCache, CompletableFuture<?>>();
+        changes.forEach((region, own) -> sent.put(region, own.beforeCommit(changeSet)));
+        changeSet.beforeCommit();
+        sent.forEach((region, batch) -> region.policy.await(batch, RegionPolicy.NOT_EVICTED));
     }
 
     /** Never throws, because the database may have committed. */
@@ -223,25 +226,16 @@ final class TransactionContext implements CacheTransactionSynchronization {
         if (changes.isEmpty()) {
             return;
         }
-        sendAll(own -> own.afterCompletion(committed)).forEach((own, sent) -> {
-            sent.handle((done, failure) ->
-                            failure == null || own.region.policy.tolerates(RegionChanges.NOT_EVICTED, failure))
-                    .join();
-            own.release();
-        });
+        changes.values().forEach(own -> own.afterCompletion(changeSet, committed));
+        // Conflicts count whatever the outcome is. The regions store no value without a commit.
+        changeSet.end(Outcome.COMMITTED, null).toCompletableFuture().join();
+        changes.values().forEach(RegionChanges::release);
         var outdated = changes.values().stream()
                 .flatMap(RegionChanges::conflicts)
                 .distinct()
                 .toList();
         changes.clear();
         outdated.forEach(region -> region.evictAfterCommit(RegionCache.ALL).join());
-    }
-
-    private Map<RegionChanges, CompletableFuture<?>> sendAll(Function<RegionChanges, CompletableFuture<?>> requests) {
-        return connection.together(() -> changes.values().stream()
-                .collect(Collectors.toMap(
-                        own -> own,
-                        own -> CompletableFuture.completedFuture(own).thenCompose(requests::apply))));
     }
 
     /** Sees the ends that Hibernate does not report to a cache: those of stateless sessions, and a close after a failed callback. */

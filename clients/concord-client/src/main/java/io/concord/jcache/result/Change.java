@@ -1,15 +1,17 @@
 package io.concord.jcache.result;
 
 import io.concord.jcache.result.ResultStore.Held;
+import io.concord.jcache.result.ResultStore.Put;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The change of an entry, a tag or a whole cache. In a batch it is always an eviction; a put stores its value afterwards. */
-final class Change {
+/** The change of an entry, a tag or a whole cache. In a batch, a put is an eviction; it stores its value afterwards. */
+public final class Change {
     final ResultState cache;
-    final Scope scope;
+    public final Scope scope;
 
     /** Completes when the change was sent for the first time, with whether it has found an entry. */
     final CompletableFuture<Boolean> first = new CompletableFuture<>();
@@ -23,7 +25,7 @@ final class Change {
     volatile boolean isSent;
 
     /** The value of a put, while no other change of its key has come after the stamp. */
-    volatile @Nullable Held value;
+    volatile @Nullable Put value;
 
     volatile long stamp;
 
@@ -33,52 +35,75 @@ final class Change {
     /** The application's own removal, which the cache's writer and statistics see. Only the first eviction runs it. */
     private @Nullable Supplier<CompletionStage<Boolean>> removal;
 
+    /** Whether each attempt runs the removal. */
+    boolean isNote;
+
     private Change(ResultState cache, Scope scope) {
         this.cache = cache;
         this.scope = scope;
     }
 
-    static Change evicting(ResultState cache, Scope scope, @Nullable Supplier<CompletionStage<Boolean>> removal) {
+    public static Change evicting(
+            ResultState cache, Scope scope, @Nullable Supplier<CompletionStage<Boolean>> removal) {
         var change = new Change(cache, scope);
         change.removal = removal;
         return change;
     }
 
-    /** @param stamp {@link Held#ANY_TIME} if earlier changes of the key do not matter */
-    static Change putting(ResultState cache, Scope scope, Held value, long stamp) {
+    /** Returns a write of an entry that tells readers about the other changes. It arrives with them, or they are sent again. */
+    public static Change noting(ResultState cache, Scope entry, Supplier<CompletionStage<?>> write) {
+        var change = evicting(cache, entry, () -> write.get().thenApply(written -> false));
+        change.isNote = true;
+        return change;
+    }
+
+    /** Returns a put whose key must not change after the stamp. With {@link Put#ANY_TIME}, its first eviction gives the stamp. */
+    public static Change putting(ResultState cache, Scope scope, Put value, long stamp) {
         var change = new Change(cache, scope);
         change.value = value;
         change.stamp = stamp;
         return change;
     }
 
+    /** Completes when all changes were sent for the first time. */
+    public static CompletableFuture<?> sent(List<Change> changes) {
+        return Stages.all(changes, change -> change.first);
+    }
+
+    /** Returns whether the change must keep its place among this instance's writes. The database orders the changes of a row. */
+    boolean isOrdered() {
+        return value instanceof Held;
+    }
+
     /** Completes with whether the application's removal has found an entry. */
     CompletionStage<Boolean> evict() {
-        var held = value;
-        if (held != null) {
-            return stamp == Held.ANY_TIME || !cache.has(Safeguard.PUT_ONLY_UNCHANGED)
-                    ? evict(held, Held.ANY_TIME)
+        var put = value;
+        if (put != null) {
+            long since = cache.has(Safeguard.PUT_ONLY_UNCHANGED) ? stamp : Put.ANY_TIME;
+            // The creation of the cache does not race with the application's put. For a row, it hides earlier changes.
+            return since == Put.ANY_TIME || !(put instanceof Held)
+                    ? evict(put, since)
                     : cache.store
                             .whenOpen()
-                            .thenCompose(open -> evict(held, Math.max(stamp, cache.store.createdStamp())));
+                            .thenCompose(open -> evict(put, Math.max(since, cache.store.createdStamp())));
         }
         var own = removal;
-        removal = null;
+        removal = isNote ? own : null;
         return own != null ? own.get() : cache.store.discard(scope).thenApply(done -> false);
     }
 
     /** Takes a new stamp for a put after its own set has cleared its cache. An earlier eviction of the batch has checked the key. */
     CompletionStage<Boolean> evictAgain() {
-        var held = value;
-        return held == null ? Stages.DONE : held.evict(Held.ANY_TIME).thenApply(this::takeStamp);
+        var put = value;
+        return put == null ? Stages.DONE : put.evict(Put.ANY_TIME).thenApply(this::takeStamp);
     }
 
-    private CompletionStage<Boolean> evict(Held held, long since) {
-        return held.evict(since).thenApply(this::takeStamp);
+    private CompletionStage<Boolean> evict(Put put, long since) {
+        return put.evict(since).thenApply(this::takeStamp);
     }
 
     private synchronized boolean takeStamp(long evicted) {
-        if (evicted == Held.CHANGED) {
+        if (evicted == Put.CHANGED) {
             value = null;
         }
         stamp = Math.max(stamp, evicted);
@@ -87,11 +112,11 @@ final class Change {
 
     /** Stores the value of a put. If the cache refuses it, the old one is gone all the same. */
     CompletionStage<?> store() {
-        var held = value;
-        return held == null
+        var put = value;
+        return put == null
                 ? Stages.DONE
-                : Stages.of(() -> held.store(stamp).thenApply(stored -> true)).exceptionallyCompose(failure -> {
-                    if (PendingWrites.isRetryable(failure)) {
+                : Stages.of(() -> put.store(stamp).thenApply(stored -> true)).exceptionallyCompose(failure -> {
+                    if (Stages.isRetryable(failure)) {
                         return CompletableFuture.failedFuture(failure);
                     }
                     cache.notStored(failure);

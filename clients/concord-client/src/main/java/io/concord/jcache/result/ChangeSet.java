@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of one call or transaction. It keeps the last change of each entry, answers the transaction's own reads, and sends
- * the changes together. Thread-safe.
+ * the changes together. Spring and CDI fill it through {@link ResultCall}, and Hibernate directly. Thread-safe.
  */
-final class ChangeSet implements CacheTransaction.Changes {
+public final class ChangeSet implements CacheTransaction.Changes {
     /** A transaction with more changes or loads than this clears the cache instead of remembering more keys. */
     private static final int TARGETS_MAX = 100_000;
 
@@ -105,11 +105,11 @@ final class ChangeSet implements CacheTransaction.Changes {
         var target = new Target(cache, slot.scope());
         var last = changes.getOrDefault(target, changes.get(new Target(cache, Scope.ALL)));
         boolean isChanged = last != null && last.isPrivate;
-        return new Own(isChanged, last != null && isChanged ? last.value : null, load);
+        return new Own(isChanged, last != null && isChanged && last.value instanceof Held held ? held : null, load);
     }
 
     /** Replaces the earlier changes that this one covers. */
-    synchronized void add(Change change) {
+    public synchronized void add(Change change) {
         var target = new Target(change.cache, change.scope);
         if (change.scope instanceof Scope.One && changes.size() >= TARGETS_MAX) {
             change.first.complete(false);
@@ -119,7 +119,7 @@ final class ChangeSet implements CacheTransaction.Changes {
         forgetLoads(change);
         if (change.scope instanceof Scope.Tagged tagged) {
             changes.values().stream()
-                    .filter(put -> put.value != null && put.value.tags().contains(tagged.tag()))
+                    .filter(put -> put.value instanceof Held held && held.tags().contains(tagged.tag()))
                     .forEach(put -> put.value = null);
         } else if (change.scope instanceof Scope.All) {
             List.copyOf(changes.keySet()).stream()
@@ -165,16 +165,19 @@ final class ChangeSet implements CacheTransaction.Changes {
         filled.add(new Target(cache, filled.size() < TARGETS_MAX ? scope : Scope.ALL));
     }
 
-    synchronized void keepPrivately(ResultState cache, Slot slot, Load load) {
+    /** Returns the way to undo it. */
+    synchronized Runnable keepPrivately(ResultState cache, Slot slot, Load load) {
         if (privateLoads.size() >= PRIVATE_LOADS_MAX) {
             privateLoads.clear();
         }
-        privateLoads.put(new Loaded(cache, slot.identity()), load);
+        var loaded = new Loaded(cache, slot.identity());
+        privateLoads.put(loaded, load);
         notePrivateState();
+        return () -> forget(loaded, load);
     }
 
-    synchronized void forget(ResultState cache, Slot slot, Load load) {
-        privateLoads.remove(new Loaded(cache, slot.identity()), load);
+    private synchronized void forget(Loaded loaded, Load load) {
+        privateLoads.remove(loaded, load);
     }
 
     private void notePrivateState() {
@@ -270,7 +273,7 @@ final class ChangeSet implements CacheTransaction.Changes {
                 .toList();
         var ends = Delivery.start(due, true);
         return Stages.all(
-                unawaited, change -> change.cache.policy().atTransactionEnd(ends.getOrDefault(change, Stages.DONE)));
+                unawaited, change -> change.cache.policy.atTransactionEnd(ends.getOrDefault(change, Stages.DONE)));
     }
 
     /** Makes a large set fit into one batch, by clearing the caches that may lose entries and have no puts. */
@@ -283,7 +286,7 @@ final class ChangeSet implements CacheTransaction.Changes {
                 .collect(Collectors.groupingBy(change -> change.cache));
         var largestFirst = byCache.values().stream()
                 .filter(own -> own.size() > 1 && own.get(0).cache.store.mayLoseEntries())
-                .filter(own -> own.stream().allMatch(change -> change.value == null))
+                .filter(own -> own.stream().allMatch(change -> change.value == null && !change.isNote))
                 .sorted((one, other) -> other.size() - one.size())
                 .toList();
         int least = changes.size()

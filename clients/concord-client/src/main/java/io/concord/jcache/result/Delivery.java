@@ -26,18 +26,22 @@ final class Delivery {
     /**
      * Returns the end of each change. This instance's reads of the entries wait until then.
      *
-     * @param isLast false before a commit: no value is stored then, and a batch that was split does no harm
+     * @param isLast false before a commit: no value is stored then, and a split harms only a note
      */
     static Map<Change, CompletionStage<Boolean>> start(List<Change> changes, boolean isLast) {
         var delivery = new Delivery(changes, isLast);
         // A batch does not keep the connection's order for each entry.
-        var ready =
-                changes.size() == 1 ? Stages.DONE : Stages.all(changes, change -> change.cache.whenFree(change.scope));
+        var ready = changes.size() == 1
+                ? Stages.DONE
+                : Stages.all(changes, change -> change.cache.whenFree(change.scope, change.isOrdered()));
         var evicted = new CompletableFuture<Boolean>();
         var ends = new LinkedHashMap<Change, CompletionStage<Boolean>>();
         for (var change : changes) {
             change.isSent = true;
-            var end = change.cache.change(change.scope, () -> evicted.thenCompose(all -> delivery.finish(change)));
+            Supplier<CompletionStage<Boolean>> write = () -> evicted.thenCompose(all -> delivery.finish(change));
+            var end = change.isOrdered()
+                    ? change.cache.change(change.scope, write)
+                    : change.cache.evict(change.scope, write);
             end.whenComplete((result, failure) -> {
                 change.stampAfter = change.cache.store.stamp();
                 Stages.complete(change.first, result, failure);
@@ -52,13 +56,15 @@ final class Delivery {
     private CompletionStage<Boolean> evict(int attempt) {
         var evictions = evictions();
         return Batches.send(evictions).thenCompose(whole -> {
-            if (failures.values().stream().anyMatch(PendingWrites::isRetryable)) {
-                // This includes the evictions that have arrived: a reader may rebuild their entries from one that has
-                // not.
-                changes.forEach(change -> change.cache.evictLater(change.scope));
+            if (failures.values().stream().anyMatch(Stages::isRetryable)) {
+                // A reader may rebuild an evicted entry from one whose eviction has failed.
+                changes.stream()
+                        .filter(change -> !change.isNote)
+                        .forEach(change -> change.cache.evictLater(change.scope));
                 return Stages.DONE;
             }
-            return whole || !isLast || attempt >= Batches.attemptsFor(evictions.size())
+            boolean mustBeWhole = isLast || changes.stream().anyMatch(change -> change.isNote);
+            return whole || !mustBeWhole || attempt >= Batches.attemptsFor(evictions.size())
                     ? Stages.DONE
                     : evict(attempt + 1);
         });

@@ -1,31 +1,84 @@
 package io.concord.jcache.result;
 
-import io.concord.jcache.result.PendingWrites.FailedEviction;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Sends the remembered evictions of all caches of a manager together. Thread-safe. */
+/** Remembers the evictions that a manager's failed changes leave behind, and resends them together until they arrive. Thread-safe. */
 public final class EvictionRetries {
-    private final Set<PendingWrites> affected = new LinkedHashSet<>();
+    /** More remembered evictions of one cache than this become one clear. */
+    static final int FAILED_MAX = 1_000;
+
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Set<Failed> affected = new LinkedHashSet<>();
     private CompletableFuture<?> sending = Stages.DONE;
+    private boolean isRetrying;
 
     // The progress outlives a failure, so that the evictions also end under a rate limit.
-    private final Set<FailedEviction> arrived = ConcurrentHashMap.newKeySet();
-    private List<FailedEviction> due = List.of();
+    private final Set<Eviction> arrived = ConcurrentHashMap.newKeySet();
+    private List<Eviction> due = List.of();
     private int attemptsLeft;
 
-    synchronized void addFailedEviction(PendingWrites cache, Scope scope) {
-        affected.add(cache);
-        cache.remember(scope);
+    /** @param failure identifies one failure, so that an eviction settles only the failures before it */
+    private record Eviction(ResultStore store, Scope scope, Object failure) {}
+
+    /** The remembered evictions of one cache. */
+    final class Failed {
+        private final ResultStore store;
+        private final Map<Scope, Eviction> evictions = new LinkedHashMap<>();
+        private volatile boolean isEmpty = true;
+
+        Failed(ResultStore store) {
+            this.store = store;
+        }
+
+        boolean isEmpty() {
+            return isEmpty;
+        }
+
+        void add(Scope scope) {
+            synchronized (EvictionRetries.this) {
+                boolean isCovered = (evictions.size() >= FAILED_MAX && !evictions.containsKey(scope))
+                        || evictions.containsKey(Scope.ALL);
+                if (isCovered) {
+                    // A clear does not replace the eviction of a tag, which concerns other caches, too.
+                    evictions.keySet().removeIf(Scope.One.class::isInstance);
+                    evictions.put(Scope.ALL, new Eviction(store, Scope.ALL, new Object()));
+                }
+                if (!isCovered || (scope instanceof Scope.Tagged && evictions.size() < FAILED_MAX)) {
+                    evictions.put(scope, new Eviction(store, scope, new Object()));
+                }
+                isEmpty = false;
+                affected.add(this);
+                if (!isRetrying) {
+                    retryLater(store);
+                }
+            }
+        }
+
+        /** Fails if the cluster does not confirm the evictions. */
+        CompletionStage<Boolean> resend() {
+            return isEmpty ? Stages.DONE : send().thenCompose(sent -> resend());
+        }
+    }
+
+    private synchronized void retryLater(ResultStore timer) {
+        isRetrying = !affected.isEmpty();
+        if (isRetrying) {
+            timer.after(RETRY_NANOS, () -> send().whenComplete((sent, failure) -> retryLater(timer)));
+        }
     }
 
     /** Joins the attempt under way, or starts one. Fails if the cluster does not confirm the evictions. */
-    CompletionStage<?> send() {
+    private CompletionStage<?> send() {
         var sent = new CompletableFuture<Boolean>();
         synchronized (this) {
             if (!sending.isDone()) {
@@ -44,13 +97,14 @@ public final class EvictionRetries {
         var evictions = rest.stream()
                 .map(eviction -> new Batches.Eviction(
                         eviction.store(),
-                        () -> eviction.send().whenComplete((done, failure) -> {
-                            if (failure == null) {
-                                arrived.add(eviction);
-                            } else {
-                                failed.set(failure);
-                            }
-                        })))
+                        () -> Stages.of(() -> eviction.store().discard(eviction.scope()))
+                                .whenComplete((done, failure) -> {
+                                    if (failure == null || !Stages.isRetryable(failure)) {
+                                        arrived.add(eviction);
+                                    } else {
+                                        failed.set(failure);
+                                    }
+                                })))
                 .toList();
         return rest.isEmpty()
                 ? Stages.DONE
@@ -61,9 +115,9 @@ public final class EvictionRetries {
     }
 
     /** Forgets the evictions once they have arrived together. A new one may belong to the others, so all are then sent again. */
-    private synchronized List<FailedEviction> rest(boolean wereTogether) {
+    private synchronized List<Eviction> rest(boolean wereTogether) {
         var remembered = affected.stream()
-                .flatMap(cache -> cache.failedEvictions().stream())
+                .flatMap(cache -> cache.evictions.values().stream())
                 .toList();
         if (!remembered.equals(due)) {
             due = remembered;
@@ -74,7 +128,10 @@ public final class EvictionRetries {
             arrived.clear();
         }
         if (attemptsLeft == 0) {
-            affected.forEach(PendingWrites::forgetFailedEvictions);
+            for (var cache : affected) {
+                cache.evictions.clear();
+                cache.isEmpty = true;
+            }
             affected.clear();
             due = List.of();
         }

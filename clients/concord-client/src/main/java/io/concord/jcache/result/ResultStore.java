@@ -160,13 +160,22 @@ public interface ResultStore {
         static final FillResult NOTHING = new FillResult(false, null);
     }
 
-    /** A value for an entry, which the cache does not have yet. */
-    interface Held {
+    /** The value of a change, which the cache does not have yet. */
+    interface Put {
         /** The stamp of a put that replaces whatever was before it. */
         long ANY_TIME = -1;
 
         long CHANGED = 0;
 
+        /** Evicts the key everywhere. Completes with the stamp of that eviction, or {@link #CHANGED} if it was not the first since. */
+        CompletionStage<Long> evict(long since);
+
+        /** Stores the value, unless the key has changed after the stamp of {@link #evict}. */
+        CompletionStage<?> store(long stamp);
+    }
+
+    /** A value that its transaction can read before the cache has it. */
+    interface Held extends Put {
         Set<String> tags();
 
         /** Returns the value as a hit would; null if it cannot be read. */
@@ -174,11 +183,5 @@ public interface ResultStore {
 
         /** Completes with whether neither the key nor a tag has changed after the stamp. */
         CompletionStage<Boolean> isUnchangedSince(long stamp);
-
-        /** Evicts the key everywhere. Completes with the stamp of that eviction, or {@link #CHANGED} if it was not the first since. */
-        CompletionStage<Long> evict(long since);
-
-        /** Stores the value, unless the key has changed after the stamp of {@link #evict}. */
-        CompletionStage<?> store(long stamp);
     }
 }

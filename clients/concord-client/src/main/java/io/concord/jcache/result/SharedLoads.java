@@ -1,5 +1,6 @@
 package io.concord.jcache.result;
 
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.result.ResultStore.LoadOwner;
 import io.concord.jcache.result.ResultStore.Slot;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Lets one caller load a missing value for all. A claim in the cluster chooses the caller. Callers of the same instance wait for
  * its load, and those of other instances poll. Without claims, each instance loads once.
  */
-final class SharedLoads {
+public final class SharedLoads {
     private static final int CLAIM_MILLIS = 10_000;
     private static final long CLAIM_NANOS = TimeUnit.MILLISECONDS.toNanos(CLAIM_MILLIS);
 
@@ -31,14 +32,10 @@ final class SharedLoads {
 
     private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long POLL_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int UNSTORED_MAX = 1_024;
 
     private final ResultStore store;
     private final ResultState state;
     private final Map<Object, Load> underWay = new ConcurrentHashMap<>();
-
-    /** Keys whose last value could not be stored. Waiting for another instance's load of them is probably in vain. */
-    private final Set<Scope> unstored = ConcurrentHashMap.newKeySet();
 
     /** Advances when a load begins, is sent and ends. It orders these events and the beginnings of calls. */
     private final AtomicLong clock = new AtomicLong();
@@ -59,10 +56,10 @@ final class SharedLoads {
         volatile @Nullable Thread thread;
         boolean overtaken;
 
-        Load(ResultState.Origin origin) {
-            stamp = state.aged(missStamp, origin);
+        Load(ResultCall origin) {
+            stamp = origin.aged(missStamp);
             long now = clock.incrementAndGet();
-            beganAt = origin.oldestData().isPresent() ? -1 : now;
+            beganAt = origin.call().oldestData().isPresent() ? -1 : now;
         }
 
         long ageNanos() {
@@ -70,18 +67,36 @@ final class SharedLoads {
         }
     }
 
-    SharedLoads(ResultStore store, ResultState state) {
-        this.store = store;
+    public SharedLoads(ResultState state) {
+        this.store = state.store;
         this.state = state;
+        state.changeListener = this::overtake;
     }
 
-    CompletionStage<Object> readOrLoad(Slot slot, Supplier<CompletionStage<Object>> loader, ResultState.Origin origin) {
-        var call = new Call(slot, loader, origin);
-        return call.ask().whenComplete((value, failure) -> call.end(failure == null));
+    /** Call this on the caller's thread. A key that its transaction has changed shares no load. */
+    public CompletionStage<Object> readOrLoad(
+            CallContext context, Slot slot, Supplier<CompletionStage<Object>> loader) {
+        long since = System.nanoTime();
+        var origin = new ResultCall(state, new CallContext.Fixed(context, context.transaction()));
+        var own = origin.ownState(slot);
+        return origin.readOwn(own, slot).thenCompose(value -> {
+            if (value == null && !own.isChanged()) {
+                var call = new Call(slot, loader, origin);
+                return call.ask().whenComplete((loaded, failure) -> call.end(failure == null));
+            }
+            store.count(value != null, since);
+            long stamp = store.stamp();
+            return value != null
+                    ? CompletableFuture.completedFuture(value)
+                    : Stages.DONE
+                            .thenComposeAsync(now -> loader.get(), slot.caller())
+                            .thenCompose(loaded ->
+                                    origin.awaitedFill(slot, loaded, stamp).thenApply(kept -> loaded));
+        });
     }
 
     /** Keeps the loads under way from storing their values, and later calls from joining them. */
-    void overtake(Scope scope) {
+    private void overtake(Scope scope) {
         for (var entry : scope instanceof Scope.One one ? identities(one) : underWay.keySet()) {
             var load = underWay.remove(entry);
             if (load != null) {
@@ -101,7 +116,7 @@ final class SharedLoads {
     private final class Call {
         private final Slot slot;
         private final Supplier<CompletionStage<Object>> loader;
-        private final ResultState.Origin origin;
+        private final ResultCall origin;
         private final long id = ThreadLocalRandom.current().nextLong();
         private final long beganAt = clock.get();
         private final long sinceNanos = System.nanoTime();
@@ -111,7 +126,7 @@ final class SharedLoads {
         private boolean loaded;
         private boolean detached;
 
-        Call(Slot slot, Supplier<CompletionStage<Object>> loader, ResultState.Origin origin) {
+        Call(Slot slot, Supplier<CompletionStage<Object>> loader, ResultCall origin) {
             this.origin = origin;
             this.slot = slot;
             this.loader = loader;
@@ -119,7 +134,7 @@ final class SharedLoads {
 
         /** After a miss, the caller's own step completes the stage. A nested stage would leave that to the thread of the answer. */
         CompletionStage<Object> ask() {
-            var asked = state.readUncounted(
+            var asked = state.read(
                             slot,
                             () -> waitedNanos > 0 ? slot.claimAgain(id, CLAIM_MILLIS) : slot.claim(id, CLAIM_MILLIS))
                     .toCompletableFuture();
@@ -152,9 +167,10 @@ final class SharedLoads {
             if (other != null && isWorthWaiting(other, loadOwner)) {
                 return join(other, loadOwner);
             }
+            // If the last value could not be stored, waiting for another instance is probably in vain.
             if (loadOwner == LoadOwner.OTHER_CALLER
                     && waitedNanos < REMOTE_WAIT_NANOS
-                    && !unstored.contains(slot.scope())) {
+                    && !state.unstored.contains(slot.scope())) {
                 long pause = Math.min(POLL_NANOS_MAX, POLL_NANOS_MIN + waitedNanos / 4);
                 waitedNanos += pause;
                 return endOf(new CompletableFuture<>(), pause).thenCompose(over -> ask());
@@ -200,12 +216,19 @@ final class SharedLoads {
                             ? ask()
                             : load.result.thenCompose(result -> unchanged
                                             // The key was valid when this call joined. Only the value tells its tags.
-                                            || (loadOwner == LoadOwner.EACH_INSTANCE
-                                                    && !state.hasTags(slot, result.value()))
+                                            || (loadOwner == LoadOwner.EACH_INSTANCE && !hasTags(result.value()))
                                             || beganAt < (unproven ? load.beganAt : result.currentAt())
                                             || !state.has(Safeguard.SHARE_ONLY_CURRENT)
                                     ? CompletableFuture.completedFuture(result.value())
                                     : ask()));
+        }
+
+        private boolean hasTags(Object value) {
+            try {
+                return !state.policy.tags(slot.key(), value).isEmpty();
+            } catch (RuntimeException reportedByTheFill) {
+                return true;
+            }
         }
 
         private CompletionStage<Object> run(Load load) {
@@ -236,8 +259,8 @@ final class SharedLoads {
                     return CompletableFuture.completedFuture(new Loaded(value, load.beganAt));
                 }
                 long sentAt = clock.incrementAndGet();
-                var trusted = state.isSettled(slot);
-                return state.awaitedFill(slot, value, load.missStamp, origin).thenApply(filled -> {
+                var trusted = state.isSettled(slot.scope());
+                return origin.awaitedFill(slot, value, load.missStamp).thenApply(filled -> {
                     claimed &= !filled.stored();
                     return new Loaded(
                             trusted && filled.existing() != null ? filled.existing() : value,
@@ -258,15 +281,6 @@ final class SharedLoads {
             if (!detached) {
                 release();
             }
-        }
-    }
-
-    /** Records whether the cache has failed to store a value of this key. */
-    void filled(Scope entry, boolean failed) {
-        if (!failed) {
-            unstored.remove(entry);
-        } else if (unstored.add(entry) && unstored.size() > UNSTORED_MAX) {
-            unstored.clear();
         }
     }
 

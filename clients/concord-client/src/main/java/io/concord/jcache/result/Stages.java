@@ -1,8 +1,11 @@
 package io.concord.jcache.result;
 
+import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.IndeterminateException;
+import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
 import java.util.Collection;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -43,5 +46,13 @@ final class Stages {
 
     static boolean isOutage(Throwable failure) {
         return cause(failure) instanceof UnavailableException || cause(failure) instanceof IndeterminateException;
+    }
+
+    /** Returns whether a later eviction may succeed, as after an outage or with a renewed token. */
+    static boolean isRetryable(Throwable failure) {
+        return isOutage(failure)
+                || (cause(failure) instanceof RefusedException refused
+                        && Set.of(ErrorCode.UNAUTHORIZED.code(), ErrorCode.TOKEN_REVOKED.code())
+                                .contains(refused.code()));
     }
 }

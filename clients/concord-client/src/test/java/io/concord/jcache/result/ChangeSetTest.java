@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.UnavailableException;
+import io.concord.jcache.result.ResultStore.Put;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,8 +41,8 @@ class ChangeSetTest {
     void a_transaction_sends_one_batch_before_its_commit_and_one_after_it(int evictions) {
         var cluster = new SimulatedCluster(1);
         var link = cluster.new Link();
-        var cache = new ResultState(link, failure -> {}, new EvictionRetries());
         var transaction = CacheTransaction.collecting(null);
+        var cache = in(transaction, stateOf(link));
 
         IntStream.range(0, evictions)
                 .forEach(key -> transaction.write(false, () -> cache.evict(link.slot(key)), stage -> {}));
@@ -53,23 +57,138 @@ class ChangeSetTest {
         assertThat(link.batches).isEqualTo(2);
     }
 
+    @Test
+    void the_evictions_of_transactions_do_not_wait_for_each_other() {
+        var cluster = new SimulatedCluster(1);
+        var link = cluster.new Link();
+        var state = stateOf(link);
+
+        for (int own = 1; own <= 5; own++) {
+            var transaction = CacheTransaction.collecting(null);
+            for (var slot : List.of(link.slot(0), link.slot(own))) {
+                transaction.write(false, () -> in(transaction, state).evict(slot), stage -> {});
+            }
+            transaction.settle();
+        }
+
+        assertThat(link.batches).isEqualTo(5);
+    }
+
+    @Test
+    void an_eviction_does_not_overtake_a_put() {
+        var cluster = new SimulatedCluster(1);
+        var link = cluster.new Link();
+        link.isSometimesFull = false;
+        var state = stateOf(link);
+        var transaction = CacheTransaction.collecting(null);
+
+        new ResultCall(state, new CallContext() {}).put(link.slot(0), "old", Set.of());
+        for (var slot : List.of(link.slot(0), link.slot(1))) {
+            transaction.write(false, () -> in(transaction, state).evict(slot), stage -> {});
+        }
+        transaction.settle();
+
+        assertThat(link.batches).as("only the put").isOne();
+        cluster.run();
+        assertThat(link.batches).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0"})
+    void a_split_batch_before_a_commit_is_repeated_only_for_a_note(boolean hasNote, int repeats) {
+        var cluster = new SimulatedCluster(1);
+        var link = cluster.new Link();
+        var state = stateOf(link);
+        var mark = link.slot(1).scope();
+        var set = new ChangeSet();
+        link.splits = 1;
+
+        set.add(Change.evicting(state, link.slot(0).scope(), null));
+        set.add(hasNote ? Change.noting(state, mark, () -> link.discard(mark)) : Change.evicting(state, mark, null));
+        set.beforeCommit();
+        int firstAttempt = link.batches;
+        cluster.run();
+
+        assertThat(link.batches - firstAttempt).isEqualTo(repeats);
+    }
+
+    @Test
+    void the_changes_of_one_row_do_not_wait_for_each_other() {
+        var link = new SimulatedCluster(1).new Link();
+        link.isSometimesFull = false;
+        var state = stateOf(link);
+        var held = link.slot(0).hold("row", Set.of());
+        var row = new Put() {
+            @Override
+            public CompletionStage<Long> evict(long since) {
+                return held.evict(since);
+            }
+
+            @Override
+            public CompletionStage<?> store(long stamp) {
+                return held.store(stamp);
+            }
+        };
+
+        for (int own = 1; own <= 5; own++) {
+            var set = new ChangeSet();
+            set.add(Change.putting(state, link.slot(0).scope(), row, Put.ANY_TIME));
+            set.add(Change.evicting(state, link.slot(own).scope(), null));
+            set.beforeCommit();
+        }
+
+        assertThat(link.batches).isEqualTo(5);
+    }
+
+    @Test
+    void a_failed_eviction_is_resent_without_removing_a_note() {
+        var cluster = new SimulatedCluster(1);
+        var link = cluster.new Link();
+        link.isSometimesFull = false;
+        var state = stateOf(link);
+        var mark = link.slot(1);
+        var set = new ChangeSet();
+
+        set.add(Change.evicting(
+                state,
+                link.slot(0).scope(),
+                () -> CompletableFuture.failedFuture(new UnavailableException("late", null))));
+        set.add(Change.noting(state, mark.scope(), () -> mark.put("marked", Set.of())));
+        set.beforeCommit();
+        cluster.run();
+        var read = mark.read().toCompletableFuture();
+        cluster.run();
+
+        assertThat(read.join().value()).isEqualTo("marked");
+    }
+
+    private static ResultState stateOf(SimulatedCluster.Link link) {
+        return new ResultState(link, failure -> {}, new EvictionRetries());
+    }
+
+    private static ResultCall in(CacheTransaction transaction, ResultState state) {
+        return new ResultCall(state, new CallContext.Fixed(state.policy(), transaction));
+    }
+
     private static final class Chain {
         private final SimulatedCluster cluster;
         private final SimulatedCluster.Link reading;
-        private final ResultState reader;
+        private final SharedLoads reader;
         private final int length;
         private String row = "old";
 
         Chain(int seed, int length) {
             this.cluster = new SimulatedCluster(seed);
             this.reading = cluster.new Link();
-            this.reader = new ResultState(reading, failure -> {}, new EvictionRetries());
+            this.reader = new SharedLoads(stateOf(reading));
             this.length = length;
         }
 
         private CompletionStage<Object> read(int key) {
             return reader.readOrLoad(
-                    reading.slot(key), () -> key == 0 ? CompletableFuture.completedFuture(row) : read(key - 1));
+                    new CallContext() {},
+                    reading.slot(key),
+                    () -> key == 0 ? CompletableFuture.completedFuture(row) : read(key - 1));
         }
 
         boolean staysOld(boolean together, int splits, boolean outage) {
@@ -92,8 +211,8 @@ class ChangeSetTest {
         }
 
         private void change(SimulatedCluster.Link link, boolean together) {
-            var cache = new ResultState(link, failure -> {}, new EvictionRetries());
             var call = CacheTransaction.collecting(null);
+            var cache = in(call, stateOf(link));
             var slots = new ArrayList<>(
                     IntStream.range(0, length).mapToObj(link::slot).toList());
             Collections.shuffle(slots, cluster.random);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class PendingWritesTest {
     @Test
     void a_write_is_settled_before_its_caller_continues() {
-        var pendingWrites = new PendingWrites(new SimulatedCluster(1).new Link(), new EvictionRetries());
+        var pendingWrites = new PendingWrites();
         var write = new CompletableFuture<Boolean>();
         var seen = pendingWrites.track(Scope.ALL, write).thenApply(done -> pendingWrites.isEmpty());
 

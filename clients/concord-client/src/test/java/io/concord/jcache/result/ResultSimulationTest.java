@@ -2,6 +2,7 @@ package io.concord.jcache.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.jcache.api.ResultPolicy;
 import java.util.EnumSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,14 +45,15 @@ class ResultSimulationTest {
     @CsvSource({"true, 30000", "false, 10000"})
     void a_loader_that_hangs_delays_others_for_a_bounded_time(boolean sameInstance, long millis) {
         var link = cluster.new Link();
-        var hung = new ResultState(link, failure -> {}, new EvictionRetries());
-        var other = sameInstance ? hung : new ResultState(link, failure -> {}, new EvictionRetries());
+        ResultPolicy policy = failure -> {};
+        var hung = new SharedLoads(new ResultState(link, policy, new EvictionRetries()));
+        var other = sameInstance ? hung : new SharedLoads(new ResultState(link, policy, new EvictionRetries()));
         var returnedAt = new AtomicLong();
 
-        hung.readOrLoad(link.slot(1), CompletableFuture::new);
+        hung.readOrLoad(policy, link.slot(1), CompletableFuture::new);
         cluster.in(
                 100,
-                () -> other.readOrLoad(link.slot(1), () -> CompletableFuture.completedFuture("tea"))
+                () -> other.readOrLoad(policy, link.slot(1), () -> CompletableFuture.completedFuture("tea"))
                         .thenRun(() -> returnedAt.set(cluster.millis())));
         cluster.run();
 
@@ -59,19 +61,20 @@ class ResultSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {PendingWrites.FAILED_MAX, PendingWrites.FAILED_MAX + 1})
+    @ValueSource(ints = {EvictionRetries.FAILED_MAX, EvictionRetries.FAILED_MAX + 1})
     void too_many_remembered_evictions_clear_the_cache(int evictions) {
         var link = cluster.new Link();
         var state = new ResultState(link, failure -> {}, new EvictionRetries());
-        state.fill(link.slot(0), "tea", link.stamp());
+        var call = new ResultCall(state, state.policy());
+        call.fill(link.slot(0), "tea", link.stamp());
         cluster.run();
 
         link.brokenUntilMillis = 500;
-        IntStream.rangeClosed(1, evictions).forEach(key -> state.evict(link.slot(key)));
+        IntStream.rangeClosed(1, evictions).forEach(key -> call.evict(link.slot(key)));
         cluster.run();
-        var untouched = state.read(link.slot(0)).toCompletableFuture();
+        var untouched = call.read(link.slot(0)).toCompletableFuture();
         cluster.run();
 
-        assertThat(untouched.join().value()).isEqualTo(evictions > PendingWrites.FAILED_MAX ? null : "tea");
+        assertThat(untouched.join().value()).isEqualTo(evictions > EvictionRetries.FAILED_MAX ? null : "tea");
     }
 }

@@ -86,6 +86,8 @@ final class SimulatedCluster {
         int requests;
         int latencyMillis = 4;
 
+        boolean isSometimesFull = true;
+
         /** How many of the next batches a recall splits. */
         int splits;
 
@@ -275,7 +277,7 @@ final class SimulatedCluster {
             }
 
             private void refuseSometimes() {
-                if (random.nextInt(8) == 0) {
+                if (random.nextInt(8) == 0 && isSometimesFull) {
                     throw new RefusedException("storage-full", "the store is full");
                 }
             }

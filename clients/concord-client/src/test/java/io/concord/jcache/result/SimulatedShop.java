@@ -76,12 +76,16 @@ final class SimulatedShop {
     private final class Instance implements ResultPolicy {
         private final SimulatedCluster.Link link = cluster.new Link();
         private final ResultState state;
+        private final ResultCall call;
+        private final SharedLoads sharedLoads;
         private final List<Change> promised = new ArrayList<>();
         private @Nullable CacheTransaction current;
         private OptionalLong oldestData = OptionalLong.empty();
 
         Instance(Set<Safeguard> safeguards) {
             state = new ResultState(link, this, new EvictionRetries(), safeguards);
+            call = new ResultCall(state, this);
+            sharedLoads = new SharedLoads(state);
         }
 
         @Override
@@ -144,7 +148,9 @@ final class SimulatedShop {
             calls++;
             pause().thenRun(() -> {
                 oldestData = began;
-                state.readOrLoad(link.slot(row), () -> load(version, null)).handle((value, failure) -> returned++);
+                sharedLoads
+                        .readOrLoad(this, link.slot(row), () -> load(version, null))
+                        .handle((value, failure) -> returned++);
                 oldestData = OptionalLong.empty();
             });
         }
@@ -155,14 +161,14 @@ final class SimulatedShop {
             var slot = link.slot(row);
             Supplier<CompletionStage<Object>> body = () -> load(database.getAsInt(), transaction);
             var result = random.nextBoolean()
-                    ? within(transaction, () -> state.readOrLoad(slot, body))
-                    : within(transaction, () -> state.read(slot)).thenCompose(readResult -> {
+                    ? within(transaction, () -> sharedLoads.readOrLoad(this, slot, body))
+                    : within(transaction, () -> call.read(slot)).thenCompose(readResult -> {
                         long stamp = link.stamp();
                         return readResult.value() != null
                                 ? CompletableFuture.completedFuture(readResult.value())
                                 : body.get()
                                         .thenCompose(value ->
-                                                state.fill(slot, value, stamp).thenApply(filled -> value));
+                                                call.fill(slot, value, stamp).thenApply(filled -> value));
                     });
             return result.handle((value, failure) -> {
                 if (failure == null) {
@@ -235,15 +241,15 @@ final class SimulatedShop {
 
         private CompletionStage<?> announce(Change change, long stamp) {
             return switch (random.nextInt(8)) {
-                case 0 -> state.clear();
+                case 0 -> call.clear();
                 case 1 -> evictTag(new Scope.Tagged("row:" + change.row()));
-                case 2, 3, 4 -> state.evict(link.slot(change.row()));
-                default -> state.put(link.slot(change.row()), change.version(), Set.of(), stamp);
+                case 2, 3, 4 -> call.evict(link.slot(change.row()));
+                default -> call.put(link.slot(change.row()), change.version(), Set.of(), stamp);
             };
         }
 
         private CompletionStage<?> evictTag(Scope.Tagged tag) {
-            state.repeatTagEviction(tag.tag());
+            call.repeat(tag);
             return state.beforeTagEviction()
                     .thenCompose(ready -> link.discard(tag))
                     .exceptionally(failure -> {

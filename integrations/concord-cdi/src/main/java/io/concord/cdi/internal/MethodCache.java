@@ -2,6 +2,7 @@ package io.concord.cdi.internal;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.Outage;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.cache.integration.CacheWriterException;
@@ -30,10 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** One cache as annotated methods use it. Waits for each write, and decides which failures reach the caller. */
 final class MethodCache implements ResultPolicy {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
-
-    // The client asks the policy for these on the calling thread. They are set only during a call of the client.
-    private static final ThreadLocal<Optional<Transactions.Joined>> TRANSACTION = new ThreadLocal<>();
-    private static final ThreadLocal<Type> RESULT_TYPE = new ThreadLocal<>();
 
     private static final ThreadLocal<Boolean> LOADING = ThreadLocal.withInitial(() -> false);
 
@@ -53,22 +49,45 @@ final class MethodCache implements ResultPolicy {
         this.results = cache.results(this);
     }
 
+    /** A call that looks for its transaction only if the client asks, because a hit needs none. */
+    private record Read(Transactions transactions, Type resultType) implements CallContext {
+        @Override
+        public @Nullable CacheTransaction transaction() {
+            var joined = transactions.current();
+            return joined == null ? null : joined.changes();
+        }
+
+        @Override
+        public boolean isLoading() {
+            return LOADING.get();
+        }
+    }
+
+    /** Returns the context of a call in this thread's transaction. Any thread can use it. */
+    private CallContext.Fixed context(Type type) {
+        var joined = transactions.current();
+        return new CallContext.Fixed(
+                joined == null ? null : joined.changes(),
+                joined == null ? OptionalLong.empty() : OptionalLong.of(joined.beganNanos()),
+                type,
+                LOADING.get(),
+                false);
+    }
+
     /** The result of a read, which can store the value that is loaded afterwards. */
     final class Lookup {
         final @Nullable Object value;
         private final Supplier<@Nullable Object> keyAtCall;
-        private final Type type;
         private final long stamp;
         private final long missedNanos;
-        private final Optional<Transactions.Joined> transaction;
+        private final CallContext load;
 
         private Lookup(Object key, Type type, boolean skipGet) {
-            this.type = type;
-            this.value = with(RESULT_TYPE, type, () -> results.get(key));
+            var read = new Read(transactions, type);
+            this.value = results.in(read).get(key);
             this.stamp = results.stamp();
             this.missedNanos = value == null ? System.nanoTime() : 0;
-            this.transaction =
-                    value == null || skipGet ? Optional.ofNullable(transactions.current()) : Optional.empty();
+            this.load = value == null || skipGet ? context(type) : read;
             this.keyAtCall = value == null || skipGet ? results.snapshotKey(key) : () -> key;
         }
 
@@ -78,18 +97,15 @@ final class MethodCache implements ResultPolicy {
             }
             var key = keyAtCall.get();
             if (key != null && loaded != null) {
-                await(with(
-                        TRANSACTION,
-                        transaction,
-                        () -> with(RESULT_TYPE, type, () -> results.fill(key, loaded, stamp))));
+                await(results.in(load).fill(key, loaded, stamp));
             }
         }
 
         void replace(@Nullable Object loaded) {
             var key = keyAtCall.get();
             if (key != null) {
-                new Changes(transaction, new CacheTransaction(), true)
-                        .store(key, loaded, present -> results.fillOrEvict(key, present, stamp));
+                var changes = new Changes(load, new CacheTransaction(), true);
+                changes.store(key, loaded, present -> changes.own.fillOrEvict(key, present, stamp));
             }
         }
     }
@@ -105,24 +121,26 @@ final class MethodCache implements ResultPolicy {
      * @param atOnce whether the change must not wait for the others
      */
     Changes begin(CacheTransaction ofCall, boolean atOnce, boolean puts) {
-        var transaction = Optional.ofNullable(transactions.current());
+        var call = context(Object.class);
         // The start of a JTA transaction is only an estimate, so a put counts from its call.
         if (puts) {
             results.refreshStamp().toCompletableFuture().join();
         }
-        return new Changes(transaction, ofCall, atOnce);
+        return new Changes(call, ofCall, atOnce);
     }
 
     /** The changes of one call. They belong to its transaction, also if its result completes on another thread. */
     final class Changes {
-        private final Optional<Transactions.Joined> transaction;
+        private final CallContext call;
+        private final CachedResults own;
         private final CacheTransaction batch;
         private final boolean atOnce;
         private final long stamp = results.stamp();
 
-        private Changes(Optional<Transactions.Joined> transaction, CacheTransaction ofCall, boolean atOnce) {
-            this.transaction = transaction;
-            this.batch = transaction.map(Transactions.Joined::changes).orElse(ofCall);
+        private Changes(CallContext call, CacheTransaction ofCall, boolean atOnce) {
+            this.call = call;
+            this.batch = Objects.requireNonNullElse(call.transaction(), ofCall);
+            this.own = results.in(new CallContext.Fixed(call, batch));
             this.atOnce = atOnce;
         }
 
@@ -139,15 +157,15 @@ final class MethodCache implements ResultPolicy {
         }
 
         void put(Object key, @Nullable Object value) {
-            store(key, value, present -> results.put(key, present, Set.of(), stamp));
+            store(key, value, present -> own.put(key, present, Set.of(), stamp));
         }
 
         void evict(Object key) {
-            write(() -> results.evict(key), MethodCache.this::await);
+            batch.write(atOnce, () -> own.evict(key), MethodCache.this::await);
         }
 
         void clear() {
-            write(results::clear, MethodCache.this::await);
+            batch.write(atOnce, own::clear, MethodCache.this::await);
         }
 
         private void store(Object key, @Nullable Object value, Function<Object, CompletionStage<?>> store) {
@@ -155,21 +173,17 @@ final class MethodCache implements ResultPolicy {
                 evict(key);
                 return;
             }
-            write(() -> CompletableFuture.completedFuture(value).thenCompose(store::apply), stored -> {
+            batch.write(atOnce, () -> CompletableFuture.completedFuture(value).thenCompose(store::apply), stored -> {
                 try {
                     await(stored);
                 } catch (UnavailableException | IndeterminateException | CacheWriterException e) {
                     throw e;
                 } catch (RuntimeException e) {
                     // Fails if the old value stays, for example without the permission to write.
-                    await(with(TRANSACTION, transaction, () -> results.evict(key)));
+                    await(results.in(call).evict(key));
                     notStored(e);
                 }
             });
-        }
-
-        private void write(Supplier<CompletionStage<?>> change, Consumer<CompletionStage<?>> waiting) {
-            batch.write(atOnce, () -> with(TRANSACTION, transaction, change), waiting);
         }
     }
 
@@ -208,15 +222,6 @@ final class MethodCache implements ResultPolicy {
         return !mode.needsCluster() && outage.isPresent();
     }
 
-    private static <T, R extends @Nullable Object> R with(ThreadLocal<T> local, @Nullable T value, Supplier<R> action) {
-        local.set(value);
-        try {
-            return action.get();
-        } finally {
-            local.remove();
-        }
-    }
-
     CompletableFuture<?> flush() {
         return logged(CompletableFuture.completedFuture(results).thenCompose(CachedResults::flush), "application");
     }
@@ -237,11 +242,6 @@ final class MethodCache implements ResultPolicy {
     }
 
     @Override
-    public boolean isLoading() {
-        return LOADING.get();
-    }
-
-    @Override
     public boolean isMiss(Throwable failure) {
         return failure instanceof UnsupportedKeyException
                 || failure instanceof UndecodableException
@@ -255,25 +255,6 @@ final class MethodCache implements ResultPolicy {
         if (warnedMinute.getAndSet(minute) != minute) {
             LOG.log(Level.WARNING, () -> "cache '" + name + "': a result is not cached: " + failure.getMessage());
         }
-    }
-
-    @Override
-    public Type resultType() {
-        return Objects.requireNonNullElse(RESULT_TYPE.get(), Object.class);
-    }
-
-    @Override
-    public @Nullable CacheTransaction transaction() {
-        return joined().map(Transactions.Joined::changes).orElse(null);
-    }
-
-    @Override
-    public OptionalLong oldestData() {
-        return joined().map(joined -> OptionalLong.of(joined.beganNanos())).orElse(OptionalLong.empty());
-    }
-
-    private Optional<Transactions.Joined> joined() {
-        return Objects.requireNonNullElseGet(TRANSACTION.get(), () -> Optional.ofNullable(transactions.current()));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
@@ -22,30 +24,46 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
 /**
- * Applies the settings of one cache to its failures, and decides whether a caller waits for a write.
+ * One cache of the client with its settings. They decide which failures a caller sees, and whether it waits for a write.
  *
  * <p>With {@link Fallback#MISS}, only the operations that are under way when an outage begins wait in vain. After that, reads
  * find nothing immediately, and writes continue in the background.
  */
-final class FailurePolicy implements ResultPolicy {
-    private static final System.Logger LOG = System.getLogger(FailurePolicy.class.getName());
+final class MethodCache implements ResultPolicy {
+    private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
     final SkippedOperations unsupportedKeys;
     final SkippedOperations unstoredResults;
     final AtomicLong failuresAfterCommit = new AtomicLong();
+    final ConcordCache<Object, Object> entries;
+    final CacheSettings settings;
+    final CachedResults results;
     private final String name;
-    private final CacheSettings settings;
     private final ResultMode mode;
     private final Outage outage;
     private final TagResolver resolver;
 
-    FailurePolicy(ConcordCache<?, ?> cache, CacheSettings settings, Outage outage, TagResolver resolver) {
-        this.name = cache.getName();
-        this.mode = cache.resultMode(settings.values(), settings.outageChoice());
+    MethodCache(ConcordCache<Object, Object> entries, CacheSettings settings, Outage outage, TagResolver resolver) {
+        this.entries = entries;
+        this.name = entries.getName();
+        this.mode = entries.resultMode(settings.values(), settings.outageChoice());
         this.settings = settings;
         this.outage = outage;
         this.resolver = resolver;
         this.unsupportedKeys = new SkippedOperations("cache '" + name + "': a call is not cached", System::nanoTime);
         this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
+        this.results = entries.results(this);
+    }
+
+    /** @param call null for a direct use of the cache, whose context is that of its thread */
+    CachedResults in(@Nullable CallContext call) {
+        return call == null ? results : results.in(call);
+    }
+
+    /** Waits for a recent stamp, so that a put does not take an old change for a race. */
+    void refreshStamp() {
+        if (settings.awaitWrites()) {
+            results.refreshStamp().toCompletableFuture().join();
+        }
     }
 
     @Override
@@ -55,20 +73,17 @@ final class FailurePolicy implements ResultPolicy {
 
     @Override
     public @Nullable CacheTransaction transaction() {
-        var call = MethodCall.current();
-        return call == null ? DatabaseWork.transaction() : call.transaction();
+        return DatabaseWork.transaction();
     }
 
     @Override
     public OptionalLong oldestData() {
-        var call = MethodCall.current();
-        return call == null ? DatabaseWork.oldestData() : call.oldestData();
+        return DatabaseWork.oldestData();
     }
 
     @Override
     public @Nullable Type resultType() {
-        var call = MethodCall.current();
-        return call == null ? null : call.resultType();
+        return null;
     }
 
     @Override

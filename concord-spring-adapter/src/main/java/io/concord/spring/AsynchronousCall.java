@@ -1,0 +1,238 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CachedResults;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.interceptor.CacheOperationInvoker;
+
+/** A call whose method returns a future. That ends for the caller only after the writes of the call. */
+class AsynchronousCall extends MethodCall {
+    private static final CompletableFuture<?> NO_WRITES = CompletableFuture.completedFuture(true);
+
+    final CallerContext context;
+
+    /** A monitor would pin a virtual thread while the method runs. */
+    private final ReentrantLock running = new ReentrantLock();
+
+    /** The read that Spring waits for; null if Spring calls the method directly. */
+    @Nullable CompletableFuture<?> read;
+
+    /** Whether the caller continues before the method has run. */
+    boolean leavesThread;
+
+    /** False while only the caches of other products take part. */
+    private boolean isInvolved;
+
+    private volatile @Nullable CacheTransaction joined;
+    private CompletableFuture<?> writes = NO_WRITES;
+    private volatile CompletableFuture<?> underWay = NO_WRITES;
+    private Executor executor = Runnable::run;
+    private @Nullable Object body;
+    private @Nullable Throwable thrown;
+
+    AsynchronousCall(MethodInvocation invocation, CachedMethod.Source source, CallerContext context) {
+        super(invocation, source);
+        this.context = context;
+        // Its changes act at once: only a subscription tells whether it has a reactive transaction.
+        this.changes = new CacheTransaction();
+    }
+
+    /** Returns the call that reads a cache of Concord on this thread, or null. */
+    static @Nullable AsynchronousCall reading() {
+        if (!(current() instanceof AsynchronousCall call)) {
+            return null;
+        }
+        call.isInvolved = true;
+        return call;
+    }
+
+    /** Returns whether this thread waits for the cluster, and runs the method itself even with shared values. */
+    static boolean waitsForCluster(@Nullable AsynchronousCall call) {
+        return (call == null || call.isOnCallersThread())
+                && (DatabaseWork.transaction() != null || (call != null && call.mayBlock()));
+    }
+
+    /** Returns a future with the same result, whose dependents run with this current call. Failures are unwrapped. */
+    static <T> CompletableFuture<T> completingWithin(@Nullable MethodCall call, CompletionStage<T> stage) {
+        var future = new CompletableFuture<T>();
+        stage.whenComplete((value, failure) -> within(call, () -> {
+            if (failure == null) {
+                future.complete(value);
+            } else {
+                future.completeExceptionally(Stages.cause(failure));
+            }
+        }));
+        return future;
+    }
+
+    @Override
+    final @Nullable Object intercept(MethodInterceptor interceptor) throws Throwable {
+        Object result;
+        try {
+            result = super.intercept(interceptor);
+        } catch (Throwable e) {
+            // There is no result that could wait for the changes.
+            underWay.join();
+            throw e;
+        }
+        if (result != null && !leavesThread && thrown != null) {
+            throw thrown;
+        }
+        return isInvolved && result != null ? toCaller(result) : result;
+    }
+
+    @Override
+    final void afterInterceptor() {
+        afterPuts();
+    }
+
+    /** Converts Spring's result. */
+    Object toCaller(Object result) {
+        return result instanceof CompletableFuture<?> future
+                ? completingWithin(
+                        null,
+                        future.handle((value, failure) -> takeWrites())
+                                .thenCompose(all -> all)
+                                .thenCompose(written -> future)
+                                .exceptionallyCompose(
+                                        failure -> CompletableFuture.failedFuture(original(Stages.cause(failure)))))
+                : result;
+    }
+
+    /** Spring unwraps the exception of a method only while its interceptor runs. */
+    static Throwable original(Throwable failure) {
+        return failure instanceof CacheOperationInvoker.ThrowableWrapper wrapper ? wrapper.getOriginal() : failure;
+    }
+
+    @Override
+    public final @Nullable Object proceed() throws Throwable {
+        isInvolved = true;
+        settleChanges();
+        var result = body();
+        // With Reactor, Spring treats a CompletionStage as a Mono after a read.
+        if (result instanceof CompletableFuture<?> future
+                && (read == null || getMethod().getReturnType() == CompletableFuture.class)) {
+            var completing = completingWithin(this, future);
+            if (completing.isDone() && !completing.isCompletedExceptionally()) {
+                beforePuts(completing.join());
+            }
+            return completing;
+        }
+        return result == null ? null : fromBody(result);
+    }
+
+    /** Converts a result of the body that Spring does not treat as a future. */
+    Object fromBody(Object result) {
+        return result;
+    }
+
+    /** Runs the body only once, even if Spring takes its exception for a failure of the cache and tries again. */
+    final @Nullable Object body() throws Throwable {
+        running.lock();
+        try {
+            if (body == null && thrown == null) {
+                snapshots().beforeBody(getMethod());
+                joined = DatabaseWork.transaction();
+                body = runBody();
+                snapshots().afterBody();
+            }
+        } catch (Throwable e) {
+            thrown = e;
+        } finally {
+            running.unlock();
+        }
+        if (thrown != null) {
+            throw thrown;
+        }
+        return body;
+    }
+
+    @Override
+    public final @Nullable CacheTransaction transaction() {
+        return joined != null ? joined : super.transaction();
+    }
+
+    @Override
+    final boolean mayBlock() {
+        return method().isOfAsync;
+    }
+
+    /** Returns the future of a read for Spring, which continues the call when it completes. */
+    final CompletableFuture<?> continueAfter(CompletionStage<?> stage) {
+        read = completingWithin(this, stage);
+        return read;
+    }
+
+    final void leaveThread(CachedResults cache, Object key) {
+        leavesThread = true;
+        snapshots().ofArguments(cache, key, method().keyArguments);
+    }
+
+    /** Returns an executor for a single task, which gets the context that this thread has now. */
+    final Executor withContext(Executor next) {
+        var owner = Thread.currentThread();
+        var captured = context.capture();
+        return task -> next.execute(() -> {
+            // An executor may run the task directly. A decorator would then clear the context of its owner.
+            if (Thread.currentThread() == owner && current() == this) {
+                task.run();
+            } else {
+                captured.execute(task);
+            }
+        });
+    }
+
+    /** Delays the result until the write has ended. Its failure goes to the application's error handler. */
+    @Override
+    final boolean awaitWrite(CompletionStage<Boolean> write, Executor next, Consumer<RuntimeException> failed) {
+        var begun = write.toCompletableFuture();
+        var ended = begun.handle((done, failure) -> true);
+        isInvolved = true;
+        underWay = CompletableFuture.allOf(underWay, ended);
+        executor = next;
+        if (waitsForCluster(this)) {
+            ended.join();
+        }
+        writes = CompletableFuture.allOf(
+                writes,
+                begun.handleAsync(
+                        (done, failure) -> {
+                            if (failure != null) {
+                                failed.accept(Stages.unchecked(Stages.cause(failure)));
+                            }
+                            return true;
+                        },
+                        begun.isDone() ? Runnable::run : withContext(next)));
+        return false;
+    }
+
+    /** Synchronized, because the body and the caller's publisher can end on different threads. */
+    @Override
+    final synchronized void settleChanges() {
+        var own = changes;
+        if (own != null && own.size() > 0) {
+            awaitWrite(own.settle().thenApply(repeated -> false), executor, failure -> {});
+        }
+    }
+
+    /** Returns the end of all writes so far, after which a load can take its stamp. Never fails. */
+    final CompletableFuture<?> settled() {
+        settleChanges();
+        return underWay;
+    }
+
+    /** Returns the writes so far and forgets them, so that a new subscription does not see their failure. */
+    final CompletableFuture<?> takeWrites() {
+        settleChanges();
+        var taken = writes;
+        writes = NO_WRITES;
+        return taken;
+    }
+}

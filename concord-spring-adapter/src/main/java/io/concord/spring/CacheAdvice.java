@@ -1,0 +1,96 @@
+package io.concord.spring;
+
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AbstractBeanFactoryPointcutAdvisor;
+import org.springframework.aop.support.AbstractGenericPointcutAdvisor;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Takes the place of Spring's cache interceptor in the application's proxies, and runs it within a {@link MethodCall}. */
+final class CacheAdvice implements MethodInterceptor {
+    private final SingletonSupplier<CachedMethod.Source> methods;
+    private final CallerContext context;
+
+    private CacheAdvice(Supplier<Object> spring, @Nullable BeanFactory beans) {
+        this.methods = SingletonSupplier.of(
+                () -> new CachedMethod.Source((AbstractCacheInvoker) spring.get(), beans, new ConcurrentHashMap<>()));
+        this.context = new CallerContext(beans);
+    }
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+        var source = methods.obtain();
+        var call = !source.isAsynchronous(invocation.getMethod())
+                ? new MethodCall(invocation, source)
+                : CachedMethod.HAS_REACTOR
+                        ? new ReactiveCall(invocation, source, context)
+                        : new AsynchronousCall(invocation, source, context);
+        return call.intercept((MethodInterceptor) source.aspect());
+    }
+
+    /** Surrounds the cache interceptors of a context whose beans exist already. */
+    static void surroundAll(ConfigurableListableBeanFactory beans) {
+        beans.getBeansOfType(Advisor.class, false, false).values().forEach(advisor -> surround(advisor, beans));
+        for (var name : beans.getSingletonNames()) {
+            surroundProxy(beans.getSingleton(name), beans);
+        }
+    }
+
+    static void surroundProxy(@Nullable Object bean, @Nullable BeanFactory beans) {
+        if (bean instanceof Advised proxy && !proxy.isFrozen()) {
+            for (var advisor : proxy.getAdvisors()) {
+                if (surround(advisor, beans)) {
+                    // The proxy forgets the interceptors that it has looked up.
+                    proxy.replaceAdvisor(advisor, advisor);
+                }
+            }
+        }
+    }
+
+    /** Returns whether the advisor has a cache interceptor, which is then surrounded. */
+    static boolean surround(Advisor advisor, @Nullable BeanFactory beans) {
+        if (advisor instanceof AbstractGenericPointcutAdvisor generic) {
+            return surround(generic.getAdvice(), generic::setAdvice, beans);
+        }
+        if (!(advisor instanceof AbstractBeanFactoryPointcutAdvisor named)) {
+            return false;
+        }
+        var name = named.getAdviceBeanName();
+        if (name == null || beans == null) {
+            // The advisor of an application may get its advice later.
+            return named.getClass().getName().startsWith("org.springframework.")
+                    && surround(named.getAdvice(), named::setAdvice, beans);
+        }
+        // Asking for the advice would create it too early, with all beans that it needs.
+        if (!beans.containsBean(name) || !isCacheInterceptor(beans.getType(name, false))) {
+            return false;
+        }
+        named.setAdvice(new CacheAdvice(() -> beans.getBean(name), beans));
+        named.setAdviceBeanName(null);
+        return true;
+    }
+
+    private static boolean surround(Advice advice, Consumer<Advice> replace, @Nullable BeanFactory beans) {
+        if (isCacheInterceptor(advice.getClass())) {
+            replace.accept(new CacheAdvice(() -> advice, beans));
+            return true;
+        }
+        return advice instanceof CacheAdvice;
+    }
+
+    private static boolean isCacheInterceptor(@Nullable Class<?> type) {
+        return type != null
+                && AbstractCacheInvoker.class.isAssignableFrom(type)
+                && MethodInterceptor.class.isAssignableFrom(type);
+    }
+}

@@ -1,0 +1,172 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.DataAge;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Subscription;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
+import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
+
+/**
+ * An asynchronous call where Reactor is present. It is current in the operators that Spring puts between the body of a reactive
+ * method and its caller.
+ */
+final class ReactiveCall extends AsynchronousCall {
+    private static final ReactiveAdapterRegistry ADAPTERS = ReactiveAdapterRegistry.getSharedInstance();
+
+    ReactiveCall(MethodInvocation invocation, CachedMethod.Source source, CallerContext context) {
+        super(invocation, source, context);
+    }
+
+    /** Spring expects the declared type with {@code sync}. Otherwise it may cast the result to Reactor's types. */
+    @Override
+    Object fromBody(Object result) {
+        var adapter = ADAPTERS.getAdapter(result.getClass());
+        if (adapter == null) {
+            return result;
+        }
+        var body = bounded(loading(Flux.from(adapter.toPublisher(result))), null, this);
+        if (method().isSync) {
+            return converted(body, adapter);
+        }
+        return (read == null ? adapter : declared(adapter)).isMultiValue()
+                ? withSnapshots(body).doOnComplete(() -> beforePuts(null))
+                : body.singleOrEmpty().doOnSuccess(this::beforePuts);
+    }
+
+    private Flux<Object> loading(Flux<Object> body) {
+        return storesResult()
+                ? Flux.from(subscriber -> LoadingThreads.during(() -> body.subscribeWith(subscriber)))
+                : body;
+    }
+
+    private Flux<Object> withSnapshots(Flux<Object> body) {
+        var cache = storingCache();
+        return cache == null
+                ? body
+                : Flux.defer(() -> {
+                    var elements = snapshots().newElements();
+                    return body.doOnNext(element -> elements.add(cache.results.snapshotValue(element)));
+                });
+    }
+
+    @Override
+    Object toCaller(Object result) {
+        var adapter = ADAPTERS.getAdapter(result.getClass());
+        if (adapter == null || result instanceof CompletableFuture) {
+            return super.toCaller(result);
+        }
+        var joined = DatabaseWork.HAS_TRANSACTIONS ? ReactiveTransactions.join(this::join) : Mono.empty();
+        var written = Mono.defer(() -> Mono.fromFuture(takeWrites(), true)).then(Mono.empty());
+        var cached = bounded(Flux.from(adapter.toPublisher(result)), this, null).doOnEach(signal -> afterPuts());
+        return converted(
+                joined.thenMany(afterRead(cached, declared(adapter)))
+                        .onErrorResume(failure -> written.then(Mono.error(original(failure))))
+                        .concatWith(written),
+                getMethod().getReturnType().isInstance(result) ? adapter : declared(adapter));
+    }
+
+    private CacheTransaction join(long beganNanos) {
+        oldestData = DataAge.older(beganNanos, oldestData());
+        return Objects.requireNonNull(changes);
+    }
+
+    /** After a read that has missed, Spring's publisher works only once. A retry subscribes to that of the method instead. */
+    private Flux<Object> afterRead(Flux<Object> cached, ReactiveAdapter adapter) {
+        var asked = read;
+        if (asked == null) {
+            return cached;
+        }
+        // The subscription may run the method, which needs the caller's context.
+        var first = leavesThread && !context.isEmpty()
+                ? cached.subscribeOn(Schedulers.fromExecutor(withContext(Schedulers.boundedElastic()::schedule)), false)
+                : cached;
+        var subscribed = new AtomicBoolean();
+        return Flux.defer(() -> !subscribed.getAndSet(true)
+                ? first
+                : Mono.fromFuture(asked.handle((found, failure) -> found == null && method().onlyLoads))
+                        .flatMapMany(missed -> missed ? ofBody(adapter) : cached));
+    }
+
+    private Flux<Object> ofBody(ReactiveAdapter adapter) {
+        try {
+            return Flux.from(adapter.toPublisher(body()));
+        } catch (Throwable e) {
+            return Flux.error(e);
+        }
+    }
+
+    /** A suspending function declares no reactive type. */
+    private ReactiveAdapter declared(ReactiveAdapter actual) {
+        return Objects.requireNonNullElse(ADAPTERS.getAdapter(getMethod().getReturnType()), actual);
+    }
+
+    private static Object converted(Flux<Object> source, ReactiveAdapter adapter) {
+        return adapter.fromPublisher(adapter.isMultiValue() ? source : source.singleOrEmpty());
+    }
+
+    private static Flux<Object> bounded(Flux<Object> source, @Nullable MethodCall above, @Nullable MethodCall below) {
+        return new Flux<>() {
+            @Override
+            public void subscribe(CoreSubscriber<? super Object> subscriber) {
+                within(above, () -> source.subscribe(new Boundary(subscriber, above, below)));
+            }
+        };
+    }
+
+    /** Changes the current call for each signal that passes: {@code above} towards the source, {@code below} away from it. */
+    private record Boundary(
+            CoreSubscriber<? super Object> next,
+            @Nullable MethodCall above,
+            @Nullable MethodCall below) implements CoreSubscriber<Object> {
+        @Override
+        public Context currentContext() {
+            return next.currentContext();
+        }
+
+        @Override
+        public void onSubscribe(Subscription source) {
+            within(below, () -> next.onSubscribe(new Demand(source, above)));
+        }
+
+        @Override
+        public void onNext(Object value) {
+            within(below, () -> next.onNext(value));
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            within(below, () -> next.onError(failure));
+        }
+
+        @Override
+        public void onComplete() {
+            within(below, next::onComplete);
+            if (below != null) {
+                // Spring evicts at the end of a Flux even if the caller has cancelled.
+                below.settleChanges();
+            }
+        }
+    }
+
+    private record Demand(Subscription source, @Nullable MethodCall call) implements Subscription {
+        @Override
+        public void request(long count) {
+            within(call, () -> source.request(count));
+        }
+
+        @Override
+        public void cancel() {
+            within(call, source::cancel);
+        }
+    }
+}

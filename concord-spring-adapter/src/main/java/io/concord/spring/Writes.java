@@ -1,0 +1,179 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.RefusedException;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
+
+/** Turns Spring's put, evict and clear into a load or a change of their call or transaction, and waits as the settings say. */
+record Writes(
+        MethodCache cache,
+        DirectMisses directMisses,
+        BiFunction<Object, @Nullable Object, Object> storable,
+        Executor continuations) {
+    /** A write that is ready to start. Only a load is no change. */
+    record Write(@Nullable MethodCall call, boolean isLoad, Function<CachedResults, CompletionStage<?>> start) {}
+
+    private interface Store {
+        CompletionStage<?> into(CachedResults results, Object key, Object value);
+    }
+
+    Write eviction(Object key) {
+        directMisses.take(key);
+        return new Write(MethodCall.current(), false, results -> results.evict(key));
+    }
+
+    Write clearing() {
+        directMisses.forget();
+        return new Write(MethodCall.current(), false, CachedResults::clear);
+    }
+
+    /** Decides now whether a put is a load or a change. It stores the key of the call and the value that the method has returned. */
+    Write put(Object key, @Nullable Object value, boolean delayed) {
+        var call = MethodCall.current();
+        var miss = call == null ? null : call.missOf(cache, key);
+        var stamp = directMisses.take(key);
+        var store = call == null ? direct(stamp) : ofMethod(call, miss);
+        var isLoad = call != null && miss != null && !call.method().hasCachePut;
+        var raced = call != null && call.snapshots().isRaced();
+        var returned = call == null || value == null ? value : call.snapshots().asReturned(value);
+        Supplier<@Nullable Object> keys = miss != null && miss.key().equals(key)
+                ? miss.snapshot()
+                : delayed ? cache.results.snapshotKey(key) : () -> key;
+        Supplier<@Nullable Object> values =
+                delayed && returned != null ? CallSnapshots.delayed(cache.results, returned) : () -> returned;
+        return new Write(call, isLoad, results -> {
+            var keyThen = keys.get();
+            var valueThen = values.get();
+            if (keyThen != null && !raced && (value == null || valueThen != null)) {
+                return store.into(results, keyThen, storable.apply(keyThen, valueThen));
+            }
+            cache.notStored(
+                    new IllegalStateException("an argument or the result was changed before it could be stored"));
+            return keyThen == null || isLoad ? CompletableFuture.completedFuture(false) : results.evict(keyThen);
+        });
+    }
+
+    private Store ofMethod(MethodCall call, MethodCall.@Nullable Miss miss) {
+        if (miss == null) {
+            var age = call.ageOfPut();
+            var since = age.isPresent() ? OptionalLong.of(cache.results.stampAt(age.getAsLong())) : age;
+            return (results, key, value) ->
+                    cache.tolerating(change(results, key, value, since), RuntimeException.class);
+        }
+        if (call.method().hasCachePut) {
+            return (results, key, value) ->
+                    cache.tolerating(results.fillOrEvict(key, value, miss.stamp()), RuntimeException.class);
+        }
+        // The stamp of another cluster proves nothing.
+        long stamp = miss.cache().entries.getCacheManager().equals(cache.entries.getCacheManager()) ? miss.stamp() : 0;
+        return (results, key, value) -> results.fill(key, value, stamp);
+    }
+
+    private Store direct(OptionalLong missStamp) {
+        if (missStamp.isPresent() && cache.results.isLocal() && UnwrappedAdvice.isLoad()) {
+            return (results, key, value) -> results.fill(key, value, missStamp.getAsLong());
+        }
+        var since = missStamp.isEmpty() ? stampInTransaction() : OptionalLong.empty();
+        return (results, key, value) -> {
+            var put = missStamp.isPresent()
+                    ? cache.tolerating(results.fillOrEvict(key, value, missStamp.getAsLong()), RefusedException.class)
+                    : change(results, key, value, since);
+            return value instanceof Throwable ? cache.tolerating(put, RuntimeException.class) : put;
+        };
+    }
+
+    /** An estimated start would turn too many puts into evictions, so the put then counts from its call. */
+    private OptionalLong stampInTransaction() {
+        var transaction = DatabaseWork.transaction();
+        if (transaction == null || !transaction.defers()) {
+            return OptionalLong.empty();
+        }
+        if (Transactions.hasReportedStart()) {
+            return OptionalLong.of(
+                    cache.results.stampAt(DatabaseWork.oldestData().orElseThrow()));
+        }
+        cache.refreshStamp();
+        return OptionalLong.of(cache.results.stamp());
+    }
+
+    private static CompletionStage<?> change(CachedResults results, Object key, Object value, OptionalLong since) {
+        return since.isPresent()
+                ? results.put(key, value, Set.of(), since.getAsLong())
+                : results.put(key, value, Set.of());
+    }
+
+    /**
+     * Starts a write, or leaves it to the next batch of its call or transaction. Returns whether it is known to have found an entry.
+     *
+     * @param report gets a failure that this method cannot throw any more
+     */
+    boolean send(Write write, boolean atOnce, BiConsumer<CacheErrorHandler, RuntimeException> report) {
+        var call = write.call();
+        Consumer<RuntimeException> failed = failure -> report.accept(
+                call == null
+                        ? new SimpleCacheErrorHandler()
+                        : call.source.aspect().getErrorHandler(),
+                failure);
+        Predicate<CompletionStage<?>> awaitNow = stage -> call == null
+                ? Stages.await(cache.awaited(stage, atOnce))
+                : call.awaitWrite(cache.awaited(stage, atOnce), continuations, failed);
+        var transaction =
+                write.isLoad() ? null : call == null ? DatabaseWork.transaction() : call.transactionOfChange();
+        if (transaction == null) {
+            boolean found = awaitNow.test(write.start().apply(cache.in(call)));
+            if (!write.isLoad()) {
+                DatabaseWork.noteStep();
+            }
+            return found;
+        }
+        var found = new CompletableFuture<Boolean>();
+        boolean cannotWait = atOnce
+                || DatabaseWork.hasCommittedParts()
+                || (call != null && call.method().mayHaveDecorator());
+        transaction.write(cannotWait, () -> start(write, transaction), stage -> {
+            if (!found.isDone()) {
+                found.complete(awaitNow.test(stage));
+            } else if (call == null || !call.isReplaying()) {
+                await(stage, failed);
+            }
+        });
+        found.complete(false);
+        return found.join();
+    }
+
+    /** Adds a write to the last batch of a transaction that is ending. */
+    void sendAtEnd(CacheTransaction ending, Write write, Consumer<RuntimeException> failed) {
+        ending.write(
+                false,
+                () -> CompletableFuture.completedFuture(write).thenCompose(due -> start(due, ending)),
+                stage -> await(stage, failed));
+    }
+
+    private CompletionStage<?> start(Write write, CacheTransaction transaction) {
+        var call = new CallContext.Fixed(write.call() == null ? cache : write.call(), transaction);
+        return write.start().apply(cache.in(call));
+    }
+
+    private void await(CompletionStage<?> write, Consumer<RuntimeException> failed) {
+        try {
+            Stages.await(cache.awaited(write, false));
+        } catch (RuntimeException e) {
+            failed.accept(e);
+        }
+    }
+}
