@@ -61,6 +61,13 @@ public final class BatchService {
         return limits;
     }
 
+    /** Names the second account of a batch that only keeps values in the caller's memory valid; empty for any other. */
+    public Optional<Object> reserveOf(Caller caller, BatchRequest request) {
+        return request.operations().size() == 1
+                ? polls.reserveOf(caller.author(), request.operations().get(0))
+                : Optional.empty();
+    }
+
     /**
      * Completes with an outcome for every operation. The stage does not fail: each failure is the outcome of an operation.
      *

@@ -5,6 +5,7 @@ import io.concord.core.operation.Hold;
 import io.concord.core.operation.Recalls;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.Subscriber;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -33,6 +34,23 @@ final class CachePolls {
                 .holder(request.holder(), caller)
                 .map(holder -> view.loans().owedBy(holder, request.seen()))
                 .orElseGet(() -> new Recalls(request.seen(), List.of()));
+    }
+
+    /**
+     * Names the account of a request that keeps the caller's lease or loans; empty for any other. Each subscriber has its own,
+     * because it must confirm the writes of all others. Holders share one, because their requests reach the disks.
+     */
+    Optional<Object> reserveOf(Author caller, BatchOperation only) {
+        var view = log.localView();
+        if (only instanceof BatchOperation.Changes changes) {
+            return view.subscriptions().find(changes, caller).map(Subscriber::id);
+        }
+        long holder = only instanceof BatchOperation.AwaitRecalls await
+                ? await.holder()
+                : only instanceof BatchOperation.Write write && write.change() instanceof Hold hold
+                        ? hold.holder()
+                        : Hold.JOIN;
+        return view.loans().holder(holder, caller).map(known -> "loans");
     }
 
     /**

@@ -12,6 +12,8 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Decides whether a request is let in, however it is served. Checks in this order, and before anything else reads the request:
@@ -50,12 +52,21 @@ public class Admission {
      * @throws io.concord.server.service.RequestFailure if the request is refused
      */
     public Admitted admit(HttpServletRequest request, HttpServletResponse response, RequestAuditRecord auditRecord) {
+        return admit(request, response, auditRecord, caller -> Optional.empty());
+    }
+
+    /** Like the method without a reserve. That names the account which pays if the caller's own is empty. */
+    public Admitted admit(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            RequestAuditRecord auditRecord,
+            Function<Caller, Optional<Object>> reserve) {
         admitWithoutCaller(request);
         var caller = callers.of(request, response, auditRecord);
-        var identity = RateLimitedIdentity.of(config, caller, request.getRemoteAddr());
-        var account = RateLimitedIdentity.admit(limits, identity, request.getContentLengthLong());
+        var charged = admit(caller, request.getRemoteAddr(), request.getContentLengthLong(), reserve);
         clusterHeader.check(request, response);
-        return new Admitted(ReasonHeader.of(request).map(caller::withReason).orElse(caller), identity, account);
+        return new Admitted(
+                ReasonHeader.of(request).map(caller::withReason).orElse(caller), charged.identity(), charged.account());
     }
 
     /**
@@ -69,24 +80,32 @@ public class Admission {
     }
 
     /**
-     * Charges a request on a standing connection to the rate limit. The connection was admitted before.
+     * Charges a request to the rate limit. On a standing connection that is all, because the connection was admitted before.
      *
      * @param address of the client
+     * @param bodyBytes negative if the length is not known yet
      * @throws io.concord.server.service.rate.RateLimitedException if nothing is left of the limit
      */
-    public Admitted admit(Caller caller, String address, long bodyBytes) {
+    public Admitted admit(Caller caller, String address, long bodyBytes, Function<Caller, Optional<Object>> reserve) {
         var identity = RateLimitedIdentity.of(config, caller, address);
-        return new Admitted(caller, identity, RateLimitedIdentity.admit(limits, identity, bodyBytes));
+        var account = limits.admit(identity, () -> reserve.apply(caller));
+        account.chargeBytes(bodyBytes);
+        return new Admitted(caller, identity, account);
     }
 
     /**
      * Returns the body with a time limit. If its length is not known, its bytes are charged to the rate limit as they are read.
      */
     public InputStream body(HttpServletRequest request, InputStream body, Account account) {
-        var timed = new TimedBody(body, config.https().bodyTimeout());
+        var timed = timed(body);
         // Not JAX-RS's own test for a body: it needs a Content-Type, which may be missing.
         return account.countsBytes() && request.getHeader("Transfer-Encoding") != null
                 ? new CountedInput(timed, account::chargeBytes)
                 : timed;
+    }
+
+    /** Returns the body with a time limit. */
+    public InputStream timed(InputStream body) {
+        return new TimedBody(body, config.https().bodyTimeout());
     }
 }

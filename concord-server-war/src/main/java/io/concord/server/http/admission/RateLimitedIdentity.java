@@ -2,8 +2,6 @@ package io.concord.server.http.admission;
 
 import io.concord.server.config.NodeConfig;
 import io.concord.server.service.Caller;
-import io.concord.server.service.rate.Account;
-import io.concord.server.service.rate.RateLimits;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -36,16 +34,5 @@ final class RateLimitedIdentity {
         } catch (UnknownHostException e) {
             return address;
         }
-    }
-
-    /**
-     * Charges the identity for a request and its body.
-     *
-     * @param bodyBytes negative if the length is not known yet
-     */
-    static Account admit(RateLimits limits, Object identity, long bodyBytes) {
-        var account = limits.admit(identity);
-        account.chargeBytes(bodyBytes);
-        return account;
     }
 }

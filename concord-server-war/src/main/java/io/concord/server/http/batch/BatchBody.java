@@ -18,6 +18,9 @@ record BatchBody(BatchService batches) {
     /** Name of this operation in the metrics. */
     static final String OPERATION = "execute";
 
+    /** Has room for the renewal of 1,000 caches. */
+    static final int RESERVED_BYTES_MAX = 64 * 1024;
+
     /** Returns the limit for the size of the bytes. */
     BoundedBody limit() {
         return new BoundedBody("batch", batches.limits().bytesMax(), "(concord.limits.batch-bytes-max)");
@@ -35,6 +38,17 @@ record BatchBody(BatchService batches) {
         var batch = decoded(bytes);
         account.chargeRequests(batch.operations().size() - 1L);
         return batches.execute(caller, batch, deadline, fence).thenApply(BatchCodec::encode);
+    }
+
+    /** See {@link BatchService#reserveOf}. */
+    Optional<Object> reserveOf(Caller caller, byte[] bytes) {
+        try {
+            return bytes.length > RESERVED_BYTES_MAX
+                    ? Optional.empty()
+                    : batches.reserveOf(caller, BatchCodec.decodeRequest(bytes));
+        } catch (FormatException e) {
+            return Optional.empty();
+        }
     }
 
     private static BatchRequest decoded(byte[] bytes) {

@@ -67,7 +67,8 @@ public class BatchEndpoint extends HttpServlet {
     }
 
     private void serve(ServletCalls.Call call, HttpServletRequest request) {
-        var caller = call.admitted().caller();
+        var batch = new BatchBody(batches);
+        var caller = call.admitted(batch).caller();
         if (!call.has("POST", Routes.BATCH, WITH_SLASH)) {
             return;
         }
@@ -79,7 +80,6 @@ public class BatchEndpoint extends HttpServlet {
         var deadline = requests.writeDeadline(request, query);
         store.requireAnything(caller, deadline);
         requireType(request);
-        var batch = new BatchBody(batches);
         var bytes = batch.limit().read(request, call.body());
         call.answerLater(batch.answer(caller, call.account(), bytes, deadline, fence), BatchCodec.MEDIA_TYPE);
     }

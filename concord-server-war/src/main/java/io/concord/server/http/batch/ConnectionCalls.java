@@ -101,7 +101,10 @@ public class ConnectionCalls {
                 }
                 var caller = callers.again(peer.caller(), report.auditRecord());
                 var admitted = admission.admit(
-                        caller, peer.line().address(), request.body().remaining());
+                        caller,
+                        peer.line().address(),
+                        request.body().remaining(),
+                        known -> single.isPresent() ? Optional.empty() : batches.reserveOf(known, bytes()));
                 account = admitted.account();
                 var match = single.map(resources::find);
                 report.setOperation(match.map(found -> found.method().getName()).orElse(BatchBody.OPERATION));
@@ -115,9 +118,14 @@ public class ConnectionCalls {
             }
         }
 
-        private CompletionStage<ConnectionAnswer> batch(Admission.Admitted admitted, Deadline deadline) {
+        private byte[] bytes() {
             var bytes = new byte[request.body().remaining()];
-            request.body().get(bytes);
+            request.body().duplicate().get(bytes);
+            return bytes;
+        }
+
+        private CompletionStage<ConnectionAnswer> batch(Admission.Admitted admitted, Deadline deadline) {
+            var bytes = bytes();
             return store.anythingAllowed(admitted.caller(), deadline)
                     .thenCompose(allowed ->
                             batches.answer(admitted.caller(), admitted.account(), bytes, deadline, Optional.empty()))

@@ -10,6 +10,7 @@ import io.concord.server.http.problems.ContainerProblems;
 import io.concord.server.http.problems.FailureMapper;
 import io.concord.server.http.requests.BoundedBody;
 import io.concord.server.http.requests.RequestMeter;
+import io.concord.server.service.Caller;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.rate.Account;
 import jakarta.enterprise.context.Dependent;
@@ -18,13 +19,16 @@ import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.HttpHeaders;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +77,7 @@ public class ServletCalls {
         private final HttpServletResponse response;
         private final CallReport report;
         private @Nullable Account account;
+        private byte @Nullable [] readEarly;
 
         private Call(HttpServletRequest request, HttpServletResponse response) {
             this.request = request;
@@ -86,7 +91,27 @@ public class ServletCalls {
          * @throws io.concord.server.service.RequestFailure if the request is refused
          */
         public Admission.Admitted admitted() {
-            var admitted = admission.admit(request, response, report.auditRecord());
+            return admitted(caller -> Optional.empty());
+        }
+
+        /** Admits a batch. Above the rate limit, a small body is read first, because it may have a reserve. */
+        Admission.Admitted admitted(BatchBody batch) {
+            return admitted(caller -> {
+                long length = request.getContentLengthLong();
+                if (length <= 0 || length > BatchBody.RESERVED_BYTES_MAX) {
+                    return Optional.empty();
+                }
+                try {
+                    readEarly = admission.timed(request.getInputStream()).readNBytes((int) length);
+                    return batch.reserveOf(caller, readEarly);
+                } catch (IOException e) {
+                    throw BoundedBody.cutOff();
+                }
+            });
+        }
+
+        private Admission.Admitted admitted(Function<Caller, Optional<Object>> reserve) {
+            var admitted = admission.admit(request, response, report.auditRecord(), reserve);
             account = admitted.account();
             return admitted;
         }
@@ -124,7 +149,9 @@ public class ServletCalls {
         /** Returns the body. The request must be admitted. */
         InputStream body() {
             try {
-                return admission.body(request, request.getInputStream(), account());
+                return readEarly != null
+                        ? new ByteArrayInputStream(readEarly)
+                        : admission.body(request, request.getInputStream(), account());
             } catch (IOException e) {
                 throw BoundedBody.cutOff();
             }

@@ -3,11 +3,14 @@ package io.concord.server.service.rate;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,19 +50,40 @@ public final class RateLimits {
      * @throws RateLimitedException if nothing is left; says when to retry
      */
     public Account admit(Object identity) {
+        return admit(identity, Optional::empty);
+    }
+
+    /**
+     * Like {@link #admit(Object)}, for a request that may have a second account with the same limits.
+     *
+     * @param reserve is asked only if nothing is left; returns the name of that account among those of the identity
+     */
+    public Account admit(Object identity, Supplier<Optional<Object>> reserve) {
         if (isOff()) {
             return Account.UNLIMITED;
         }
         var account = account(identity);
+        var refusal = take(account);
+        if (refusal == null) {
+            return account;
+        }
+        return reserve.get()
+                .map(name -> account(List.of(identity, name)))
+                .filter(second -> take(second) == null)
+                .orElseThrow(refusal);
+    }
+
+    /** Subtracts a request. Returns its refusal if nothing is left. */
+    private @Nullable Supplier<RateLimitedException> take(Account account) {
         long bytesNanos = account.nanosUntilBytes();
         if (bytesNanos > 0) {
-            throw refused("bytes", settings.bytesPerSecond(), "concord.limits.bytes-per-second", bytesNanos);
+            return () -> refused("bytes", settings.bytesPerSecond(), "concord.limits.bytes-per-second", bytesNanos);
         }
         long requestNanos = account.takeRequest();
-        if (requestNanos > 0) {
-            throw refused("requests", settings.requestsPerSecond(), "concord.limits.requests-per-second", requestNanos);
-        }
-        return account;
+        return requestNanos > 0
+                ? () -> refused(
+                        "requests", settings.requestsPerSecond(), "concord.limits.requests-per-second", requestNanos)
+                : null;
     }
 
     int accountCount() {

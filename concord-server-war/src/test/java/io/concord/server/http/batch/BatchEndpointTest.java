@@ -200,6 +200,25 @@ class BatchEndpointTest {
         assertLimited(endpoint);
     }
 
+    @Test
+    void a_subscriber_renews_above_the_rate_limit() throws IOException {
+        var endpoint = endpoint(new RateSettings(1, 0, REQUESTS_MAX));
+        serve(endpoint, batch(PATH, EndpointNode.subscription()));
+        serve(endpoint, batch(PATH, gets(REQUESTS_MAX)));
+        var renewal = batch(PATH, EndpointNode.renewal(1));
+        var garbage = batch(PATH, new byte[] {1, 2, 3});
+
+        serve(endpoint, renewal);
+        serve(endpoint, garbage);
+
+        assertThat(BatchCodec.decodeResponse(renewal.body()).replies().get(0).outcome())
+                .isInstanceOfSatisfying(
+                        BatchOutcome.Changed.class,
+                        answer -> assertThat(answer.active()).isTrue());
+        assertRefused(garbage, 429, "too-many-requests");
+        assertLimited(endpoint);
+    }
+
     private void assertLimited(BatchEndpoint endpoint) {
         var next = batch(PATH, gets(1));
         serve(endpoint, next);

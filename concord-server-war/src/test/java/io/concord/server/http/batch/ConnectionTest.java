@@ -205,6 +205,21 @@ class ConnectionTest {
     }
 
     @Test
+    void a_subscriber_renews_above_the_rate_limit_but_within_a_limit_of_its_own() {
+        calls = node.connectionCalls(new RateSettings(1, 0, 2));
+        var client = connect(Caller.ANONYMOUS);
+        client.send(request(1, EndpointNode.subscription()));
+        client.send(request(2, gets(10)));
+
+        client.send(request(3, EndpointNode.renewal(7)));
+        for (int number = 4; number <= 6; number++) {
+            client.send(request(number, EndpointNode.renewal(1)));
+        }
+
+        assertThat(client.parts()).extracting(ConnectionAnswer::status).containsExactly(200, 200, 429, 200, 200, 429);
+    }
+
+    @Test
     void a_long_answer_comes_in_parts_and_lets_others_pass() {
         var sent = new int[1];
         var session = new FakeSession(connection(Caller.ANONYMOUS));

@@ -1,5 +1,11 @@
 package io.concord.server.http.batch;
 
+import io.concord.core.model.Namespace;
+import io.concord.core.model.RequestId;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.protocol.batch.BatchCodec;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.server.audit.AuditLog;
 import io.concord.server.audit.AuditSettings;
 import io.concord.server.audit.Uncounted;
@@ -86,6 +92,18 @@ public record EndpointNode(NodeConfig config, MemoryLog log, StoreService store,
 
     BatchService batches() {
         return new BatchService(log, store, new BatchLimits(100, BYTES_MAX));
+    }
+
+    /** Returns the batch that subscribes the first client. */
+    static byte[] subscription() {
+        var subscribe = new Subscribe(Subscribe.JOIN, "shop", List.of(Namespace.DEFAULT));
+        return BatchCodec.encode(new BatchRequest(List.of(
+                new BatchOperation.Write(new RequestId("join"), BatchOperation.Write.FIRST_UNKNOWN, subscribe))));
+    }
+
+    static byte[] renewal(long subscriber) {
+        return BatchCodec.encode(new BatchRequest(
+                List.of(new BatchOperation.Changes(subscriber, "shop", 0, List.of(Namespace.DEFAULT), true))));
     }
 
     private Admission admission(RateSettings rates) {
