@@ -68,6 +68,20 @@ final class LocalInstance implements ResultPolicy {
         results = cache.results(this);
     }
 
+    /** Returns a further cache. */
+    CachedResults open(String name) {
+        var other = manager.createCache(name, new MutableConfiguration<>()).unwrap(ConcordCache.class);
+        other.useForResults(Eviction.UNSET, false);
+        return other.results(this);
+    }
+
+    /** Returns a further cache, which has loaded the role of Alice. */
+    CachedResults used(String name) {
+        var other = open(name);
+        other.get("alice", () -> "admin");
+        return other;
+    }
+
     Object load(Object key, Object value) {
         return results.get(key, () -> value);
     }

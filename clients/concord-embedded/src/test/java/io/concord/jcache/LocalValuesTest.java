@@ -3,6 +3,7 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Reply;
@@ -14,6 +15,7 @@ import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;
+import io.concord.jcache.local.Subscription;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.expiry.CreatedExpiryPolicy;
@@ -309,6 +313,64 @@ class LocalValuesTest {
         instance.manager.close();
 
         assertThat(instance.requests).anyMatch(request -> request instanceof Subscribe farewell && farewell.leaves());
+    }
+
+    @Test
+    void all_caches_join_again_with_one_request() {
+        var instance = start(LOCAL).leased();
+        var tenants = IntStream.range(0, 50)
+                .mapToObj(tenant -> instance.used("roles-" + tenant))
+                .toList();
+        instance.cache.close();
+        instance.requests.clear();
+
+        tenants.forEach(roles -> assertThat(roles.get("alice")).isEqualTo("admin"));
+
+        assertThat(instance.requests)
+                .filteredOn(request -> request instanceof Subscribe joins && !joins.leaves())
+                .singleElement()
+                .satisfies(request ->
+                        assertThat(((Subscribe) request).namespaces()).hasSize(50));
+    }
+
+    @Test
+    void a_cache_that_may_not_subscribe_keeps_no_other_from_it() {
+        var instance = start(LOCAL);
+        var payroll = instance.used("payroll");
+        instance.used("roles");
+        instance.answers = request ->
+                request instanceof Subscribe joins && joins.namespaces().contains(new Namespace("payroll"))
+                        ? refusal("forbidden")
+                        : null;
+        instance.manager.getCache("roles").close();
+
+        instance.leased();
+
+        assertThat(payroll.get("alice")).isEqualTo("admin");
+    }
+
+    @Test
+    void the_log_names_a_cache_beyond_the_limit() {
+        var instance = start(LOCAL);
+        var lines = new CopyOnWriteArrayList<String>();
+        var log = Logger.getLogger(Subscription.class.getName());
+        log.setFilter(line -> lines.add(line.getMessage()));
+        try {
+            IntStream.range(0, Subscribe.NAMESPACES_MAX)
+                    .mapToObj(tenant -> instance.open("roles-" + tenant).whenReady())
+                    .toList()
+                    .forEach(LocalValuesTest::done);
+            assertThat(lines).isEmpty();
+
+            assertThat(instance.used("last").get("alice")).isEqualTo("admin");
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(lines)
+                .singleElement()
+                .asString()
+                .contains("cache 'last' asks the cluster at each call", "1000 caches");
     }
 
     private LocalInstance start(ResultMode mode) {

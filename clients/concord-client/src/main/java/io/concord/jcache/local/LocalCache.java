@@ -156,7 +156,7 @@ public final class LocalCache implements NearCacheStatistics {
         if (answer.stamp() <= rawSeen || own.isClosed()) {
             return;
         }
-        long all = answer.active() ? own.all() : Math.max(own.all(), maxAgeStamp(own));
+        long all = answer.active() && leaseEndNanos != NO_LEASE ? own.all() : Math.max(own.all(), maxAgeStamp(own));
         if (all > rawSeen) {
             allInvalidated = convert.applyAsLong(all);
             values.invalidateAll(allInvalidated);

@@ -4,6 +4,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
+import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.local.SubscriberState.Sent;
 import io.concord.jcache.near.Alarm;
 import io.concord.jcache.operation.Stamps;
@@ -12,13 +13,16 @@ import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * Receives the invalidations for the local caches of one connection. Gives a {@link SubscriberState} the time and the cluster's
@@ -30,11 +34,12 @@ public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
     private final StoreConnection connection;
     private final Set<SubscriberSafeguard> safeguards;
     private final Stamps stamps;
+    private final Set<LocalCache> refused = ConcurrentHashMap.newKeySet();
     private volatile long applied = Long.MAX_VALUE;
 
     // Guarded by this.
     private final Alarm alarm;
-    private final List<LocalCache> open = new ArrayList<>();
+    private final Set<LocalCache> open = new LinkedHashSet<>();
     private CompletableFuture<Boolean> subscribing = DONE;
     private CompletableFuture<?> left = DONE;
     private CompletableFuture<?> applying = DONE;
@@ -131,7 +136,12 @@ public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
         return state.covers(cache);
     }
 
-    /** Completes with whether the cache is subscribed. Caches take turns, so that a refusal concerns only one of them. */
+    /** Returns whether a cache is left out, because the cluster accepts no more. */
+    synchronized boolean hasNoRoomFor(LocalCache cache) {
+        return state.room() == 0 && !state.covers(cache);
+    }
+
+    /** Completes with whether the cache is subscribed. Requests take turns, and each adds all caches that were used. */
     CompletionStage<Boolean> subscribe(LocalCache cache) {
         var ended = new CompletableFuture<Boolean>();
         CompletableFuture<Boolean> before;
@@ -139,29 +149,52 @@ public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
             before = subscribing;
             subscribing = ended;
         }
-        return before.thenCompose(turn -> add(cache)).whenComplete((added, failure) -> ended.complete(true));
+        return before.thenCompose(turn -> add(cache, true)).whenComplete((added, failure) -> ended.complete(true));
     }
 
-    private CompletionStage<Boolean> add(LocalCache cache) {
+    private CompletionStage<Boolean> add(LocalCache cache, boolean withOthers) {
         SubscriberState asking;
+        List<LocalCache> added;
         Subscribe request;
         synchronized (this) {
             asking = state;
-            if (asking.covers(cache) || !open.contains(cache) || asking.isPaused(connection.nanoTime())) {
+            if (asking.covers(cache)
+                    || !open.contains(cache)
+                    || asking.room() == 0
+                    || asking.isPaused(connection.nanoTime())) {
                 return CompletableFuture.completedFuture(asking.covers(cache));
             }
-            request = asking.subscription(cache);
+            var others = open.stream()
+                    .filter(other ->
+                            other != cache && other.seen() > 0 && !asking.covers(other) && !refused.contains(other));
+            added = Stream.concat(Stream.of(cache), others)
+                    .limit(withOthers ? asking.room() : 1)
+                    .toList();
+            request = asking.subscription(added);
         }
-        return connection.write(request).thenApply(reply -> {
-            long id = ((DataOutcome.Subscribed) reply.outcome()).subscriber();
-            step(now -> {
-                asking.subscribed(request, cache, id, now);
-                if (!open.contains(cache)) {
-                    asking.leave();
-                }
-            });
-            return covers(cache);
-        });
+        return connection
+                .write(request)
+                .thenApply(reply -> {
+                    long id = ((DataOutcome.Subscribed) reply.outcome()).subscriber();
+                    step(now -> {
+                        asking.subscribed(request, added, id, now);
+                        added.forEach(refused::remove);
+                        if (!open.containsAll(added)) {
+                            asking.leave();
+                        }
+                    });
+                    return covers(cache);
+                })
+                .exceptionallyCompose(failure -> {
+                    if (failure.getCause() instanceof RefusedException) {
+                        // The refusal may concern only one of them, so each asks for itself until it is accepted.
+                        refused.addAll(added);
+                        if (added.size() > 1) {
+                            return add(cache, false);
+                        }
+                    }
+                    return CompletableFuture.failedFuture(failure);
+                });
     }
 
     /** Drops the values of all caches. */
@@ -173,6 +206,7 @@ public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
     void close(LocalCache cache) {
         step(now -> {
             open.remove(cache);
+            refused.remove(cache);
             if (state.covers(cache)) {
                 state.leave();
             }

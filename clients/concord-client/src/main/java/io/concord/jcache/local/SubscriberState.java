@@ -7,7 +7,8 @@ import io.concord.core.protocol.batch.BatchOperation.Changes;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
 import io.concord.jcache.near.SlowClientBackoff;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -35,7 +36,7 @@ final class SubscriberState {
     private final Set<SubscriberSafeguard> safeguards;
     private final LongUnaryOperator clientStamp;
     private final SlowClientBackoff backoff;
-    private final List<LocalCache> caches = new ArrayList<>();
+    private final Set<LocalCache> caches = new LinkedHashSet<>();
     private final Queue<Subscribe> farewells = new ArrayDeque<>();
     private long id = Subscribe.JOIN;
     private @Nullable Sent renewal;
@@ -44,6 +45,12 @@ final class SubscriberState {
     private long waitAtNanos;
     private long pauseEndNanos;
     private int idleRenewals;
+
+    /** The raw stamp of the last answer with invalidations. */
+    private long newsStamp;
+
+    /** The raw stamp whose confirmation is known to have reached the cluster in time. */
+    private long confirmedStamp;
 
     /** A request under way, with the caches that it covers. */
     record Sent(Changes request, List<LocalCache> caches, long atNanos) {}
@@ -79,15 +86,21 @@ final class SubscriberState {
         return nowNanos - pauseEndNanos < 0;
     }
 
-    /** Returns the request that adds a cache. Only one may be under way. */
-    Subscribe subscription(LocalCache cache) {
-        return new Subscribe(id, client, List.of(cache.namespace()));
+    /** Returns how many more caches the cluster accepts. */
+    int room() {
+        return Subscribe.NAMESPACES_MAX - caches.size();
     }
 
-    void subscribed(Subscribe request, LocalCache cache, long subscriber, long nowNanos) {
+    /** Returns the request that adds caches. Only one may be under way. */
+    Subscribe subscription(List<LocalCache> added) {
+        return new Subscribe(
+                id, client, added.stream().map(LocalCache::namespace).toList());
+    }
+
+    void subscribed(Subscribe request, List<LocalCache> added, long subscriber, long nowNanos) {
         if (request.subscriber() == id && subscriber != DataOutcome.Subscribed.NONE) {
             id = subscriber;
-            caches.add(cache);
+            caches.addAll(added);
             idleRenewals = 0;
             renewal = null;
             waiting = null;
@@ -146,13 +159,13 @@ final class SubscriberState {
         return changes(Subscribe.JOIN, covered, true, nowNanos);
     }
 
-    private Sent changes(long subscriber, List<LocalCache> covered, boolean renews, long nowNanos) {
+    private Sent changes(long subscriber, Collection<LocalCache> covered, boolean renews, long nowNanos) {
         var namespaces = covered.stream().map(LocalCache::namespace).toList();
         return new Sent(
                 new Changes(subscriber, client, seenBy(covered), namespaces, renews), List.copyOf(covered), nowNanos);
     }
 
-    private static long seenBy(List<LocalCache> covered) {
+    private static long seenBy(Collection<LocalCache> covered) {
         long seen = Long.MAX_VALUE;
         for (var cache : covered) {
             seen = Math.min(seen, cache.seen());
@@ -170,6 +183,7 @@ final class SubscriberState {
         }
         caches.forEach(cache -> cache.applyTags(answer.tags(), clientStamp));
         sent.caches().forEach(cache -> cache.advanceStamp(clientStamp));
+        newsStamp = hasNews ? Math.max(newsStamp, answer.stamp()) : newsStamp;
         return hasNews;
     }
 
@@ -179,6 +193,7 @@ final class SubscriberState {
         boolean isActive = outcome instanceof Changed answer && answer.active();
         if (isActive) {
             lease(sent, nowNanos);
+            confirmedStamp = Math.max(confirmedStamp, sent.request().seen());
         }
         if (sent.equals(waiting)
                 || (hasNews && waiting != null && waiting.request().seen() < seenBy(caches))) {
@@ -206,9 +221,10 @@ final class SubscriberState {
         }
     }
 
+    /** Without an unconfirmed invalidation, no writer has waited for this client. */
     private void dismissed(long nowNanos) {
         leave();
-        if (backoff.isLate(LEASE_NANOS, nowNanos)) {
+        if (newsStamp > confirmedStamp && backoff.isLate(LEASE_NANOS, nowNanos)) {
             pauseEndNanos = backoff.pause(nowNanos);
         }
     }

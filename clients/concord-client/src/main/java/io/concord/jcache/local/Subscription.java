@@ -6,6 +6,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome.Stamped;
+import io.concord.core.operation.Subscribe;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.operation.NamespaceOpening;
 import io.concord.transport.StoreConnection;
@@ -78,11 +79,11 @@ public final class Subscription implements AutoCloseable {
     CompletionStage<Boolean> validate() {
         return opening.whenOpen(() -> subscriber.validate(cache))
                 .thenCompose(valid -> valid ? DONE : opening.reopen().thenCompose(open -> subscriber.validate(cache)))
+                .thenCompose(
+                        valid -> valid ? join().thenApply(ended -> !tooOld) : CompletableFuture.completedFuture(false))
                 .thenCompose(valid -> subscriber.applied() < cache.stamp()
                         ? subscriber.applyAll().thenApply(all -> valid)
                         : CompletableFuture.completedFuture(valid))
-                .thenCompose(
-                        valid -> valid ? join().thenApply(ended -> !tooOld) : CompletableFuture.completedFuture(false))
                 .exceptionallyCompose(failure -> noteIfTooOld(failure)
                         ? CompletableFuture.completedFuture(false)
                         : CompletableFuture.failedFuture(failure));
@@ -119,6 +120,11 @@ public final class Subscription implements AutoCloseable {
         if (failure instanceof RefusedException) {
             warnOnce(
                     "asks the cluster at each call, because it cannot subscribe", String.valueOf(failure.getMessage()));
+        } else if (subscriber.hasNoRoomFor(cache)) {
+            warnOnce(
+                    "asks the cluster at each call",
+                    "a cache manager can answer from memory for " + Subscribe.NAMESPACES_MAX
+                            + " caches. Use fewer caches, for example with the tenant in the key");
         }
     }
 

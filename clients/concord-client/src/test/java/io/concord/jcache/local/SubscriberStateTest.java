@@ -35,16 +35,31 @@ class SubscriberStateTest {
     }
 
     @Test
-    void a_client_backs_off_after_its_second_dismissal() {
+    void a_client_backs_off_after_it_has_twice_kept_a_writer_waiting() {
         join(prices, 0);
-        renew(0, false);
+        dismissAfterEviction(0, 10);
         assertThat(state.isPaused(0)).isFalse();
 
         join(prices, 5);
-        renew(5, false);
+        dismissAfterEviction(5, 11);
 
         assertThat(state.isPaused(nanos(14))).isTrue();
         assertThat(state.isPaused(nanos(15))).isFalse();
+    }
+
+    @Test
+    void a_client_that_has_kept_no_writer_waiting_can_join_at_once() {
+        join(prices, 0);
+        dismissAfterEviction(0, 9);
+
+        for (int second = 5; second < 30; second += 5) {
+            join(prices, second);
+            renew(second, true);
+            renew(second + 3, false);
+
+            assertThat(state.covers(prices)).isFalse();
+            assertThat(state.isPaused(nanos(second + 3))).isFalse();
+        }
     }
 
     @Test
@@ -59,7 +74,7 @@ class SubscriberStateTest {
     }
 
     private void join(LocalCache cache, int second) {
-        state.subscribed(state.subscription(cache), cache, 7, nanos(second));
+        state.subscribed(state.subscription(List.of(cache)), List.of(cache), 7, nanos(second));
     }
 
     private void renew(int second, boolean active) {
@@ -67,6 +82,14 @@ class SubscriberStateTest {
         if (sent != null) {
             state.answered(sent, answer(active), nanos(second));
         }
+    }
+
+    private void dismissAfterEviction(int second, long stamp) {
+        var eviction = new Invalidated(0, List.of(new Invalidated.Slot(42, stamp)));
+        state.answered(
+                requireNonNull(state.nextRenewal(nanos(second))),
+                new Changed(1, stamp, false, List.of(eviction), Invalidated.NOTHING),
+                nanos(second));
     }
 
     private static Changed answer(boolean active) {
