@@ -61,6 +61,13 @@ public final class BatchService {
         return limits;
     }
 
+    /** Returns whether the caller has a subscriber or a holder. */
+    public boolean hasReserve(Caller caller) {
+        var view = log.localView();
+        return view.subscriptions().all().stream().anyMatch(one -> one.author().equals(caller.author()))
+                || view.loans().holders().stream().anyMatch(one -> one.author().equals(caller.author()));
+    }
+
     /** Names the second account of a batch that only keeps values in the caller's memory valid; empty for any other. */
     public Optional<Object> reserveOf(Caller caller, BatchRequest request) {
         return request.operations().size() == 1

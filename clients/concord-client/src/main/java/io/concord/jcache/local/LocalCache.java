@@ -52,6 +52,7 @@ public final class LocalCache implements NearCacheStatistics {
     private volatile long rawSeen;
     private volatile long leaseEndNanos = NO_LEASE;
     private volatile boolean used;
+    private long usedNanos;
 
     LocalCache(Namespace namespace, long entriesMax, Set<SubscriberSafeguard> safeguards) {
         this.namespace = namespace;
@@ -237,7 +238,12 @@ public final class LocalCache implements NearCacheStatistics {
         values.removeExpired(nowNanos, EXPIRIES_PER_TICK_MAX);
         boolean wasUsed = used;
         used = false;
+        usedNanos = wasUsed ? nowNanos : usedNanos;
         return wasUsed;
+    }
+
+    boolean wasUsedLately(long nowNanos) {
+        return used || nowNanos - usedNanos < TimeUnit.MINUTES.toNanos(1);
     }
 
     public void countIn(CacheActivity activity) {

@@ -141,15 +141,17 @@ public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
         return state.room() == 0 && !state.covers(cache);
     }
 
-    /** Completes with whether the cache is subscribed. Requests take turns, and each adds all caches that were used. */
+    /** Completes with whether the cache is subscribed. Requests take turns, and each adds all caches that were used lately. */
     CompletionStage<Boolean> subscribe(LocalCache cache) {
-        var ended = new CompletableFuture<Boolean>();
-        CompletableFuture<Boolean> before;
+        // Dependent stages run in a loop. Callbacks that complete each other would overflow the stack.
+        var unlocked = new CompletableFuture<Boolean>();
+        CompletableFuture<Boolean> added;
         synchronized (this) {
-            before = subscribing;
-            subscribing = ended;
+            added = subscribing.runAfterBoth(unlocked, () -> {}).thenCompose(turn -> add(cache, true));
+            subscribing = added.handle((done, failure) -> true);
         }
-        return before.thenCompose(turn -> add(cache, true)).whenComplete((added, failure) -> ended.complete(true));
+        unlocked.complete(true);
+        return added;
     }
 
     private CompletionStage<Boolean> add(LocalCache cache, boolean withOthers) {
@@ -165,8 +167,11 @@ public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
                 return CompletableFuture.completedFuture(asking.covers(cache));
             }
             var others = open.stream()
-                    .filter(other ->
-                            other != cache && other.seen() > 0 && !asking.covers(other) && !refused.contains(other));
+                    .filter(other -> other != cache
+                            && other.seen() > 0
+                            && other.wasUsedLately(connection.nanoTime())
+                            && !asking.covers(other)
+                            && !refused.contains(other));
             added = Stream.concat(Stream.of(cache), others)
                     .limit(withOthers ? asking.room() : 1)
                     .toList();

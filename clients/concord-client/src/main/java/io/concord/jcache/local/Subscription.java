@@ -92,7 +92,7 @@ public final class Subscription implements AutoCloseable {
     /** Never fails, because an unsubscribed cache is only slower. */
     private CompletionStage<Boolean> join() {
         var before = Objects.requireNonNull(joining.get());
-        if (!before.isDone() || connection.nanoTime() - retryAtNanos < 0 || subscriber.covers(cache)) {
+        if (!before.isDone() || connection.nanoTime() - retryAtNanos < 0 || (!tooOld && subscriber.covers(cache))) {
             return before;
         }
         var attempt = new CompletableFuture<Boolean>();

@@ -1,6 +1,8 @@
 package io.concord.server.http.batch;
 
 import io.concord.core.format.FormatException;
+import io.concord.core.model.Limits;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.server.http.requests.BoundedBody;
@@ -10,6 +12,7 @@ import io.concord.server.service.Deadline;
 import io.concord.server.service.Fence;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.rate.Account;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -18,8 +21,8 @@ record BatchBody(BatchService batches) {
     /** Name of this operation in the metrics. */
     static final String OPERATION = "execute";
 
-    /** Has room for the renewal of 1,000 caches. */
-    static final int RESERVED_BYTES_MAX = 64 * 1024;
+    /** Has room for the renewal of a subscriber with the most caches and the longest names. */
+    private static final int RESERVED_BYTES_MAX = Subscribe.NAMESPACES_MAX * (Limits.NAMESPACE_BYTES_MAX + 8);
 
     /** Returns the limit for the size of the bytes. */
     BoundedBody limit() {
@@ -40,13 +43,18 @@ record BatchBody(BatchService batches) {
         return batches.execute(caller, batch, deadline, fence).thenApply(BatchCodec::encode);
     }
 
-    /** See {@link BatchService#reserveOf}. */
-    Optional<Object> reserveOf(Caller caller, byte[] bytes) {
+    /** The body of a request, which is not read yet. */
+    interface Unread {
+        byte[] read() throws IOException;
+    }
+
+    /** See {@link BatchService#reserveOf}. Reads the body only if its caller and its length allow a reserve. */
+    Optional<Object> reserveOf(Caller caller, long length, Unread body) {
         try {
-            return bytes.length > RESERVED_BYTES_MAX
-                    ? Optional.empty()
-                    : batches.reserveOf(caller, BatchCodec.decodeRequest(bytes));
-        } catch (FormatException e) {
+            return length > 0 && length <= RESERVED_BYTES_MAX && batches.hasReserve(caller)
+                    ? batches.reserveOf(caller, BatchCodec.decodeRequest(body.read()))
+                    : Optional.empty();
+        } catch (FormatException | IOException refusedForItsRate) {
             return Optional.empty();
         }
     }

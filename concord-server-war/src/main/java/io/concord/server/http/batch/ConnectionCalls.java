@@ -104,7 +104,9 @@ public class ConnectionCalls {
                         caller,
                         peer.line().address(),
                         request.body().remaining(),
-                        known -> single.isPresent() ? Optional.empty() : batches.reserveOf(known, bytes()));
+                        known -> single.isPresent()
+                                ? Optional.empty()
+                                : batches.reserveOf(known, request.body().remaining(), this::bytes));
                 account = admitted.account();
                 var match = single.map(resources::find);
                 report.setOperation(match.map(found -> found.method().getName()).orElse(BatchBody.OPERATION));

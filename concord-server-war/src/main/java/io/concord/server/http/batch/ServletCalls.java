@@ -96,18 +96,11 @@ public class ServletCalls {
 
         /** Admits a batch. Above the rate limit, a small body is read first, because it may have a reserve. */
         Admission.Admitted admitted(BatchBody batch) {
-            return admitted(caller -> {
-                long length = request.getContentLengthLong();
-                if (length <= 0 || length > BatchBody.RESERVED_BYTES_MAX) {
-                    return Optional.empty();
-                }
-                try {
-                    readEarly = admission.timed(request.getInputStream()).readNBytes((int) length);
-                    return batch.reserveOf(caller, readEarly);
-                } catch (IOException e) {
-                    throw BoundedBody.cutOff();
-                }
-            });
+            long length = request.getContentLengthLong();
+            return admitted(caller -> batch.reserveOf(caller, length, () -> {
+                readEarly = admission.timed(request.getInputStream()).readNBytes((int) length);
+                return readEarly;
+            }));
         }
 
         private Admission.Admitted admitted(Function<Caller, Optional<Object>> reserve) {
