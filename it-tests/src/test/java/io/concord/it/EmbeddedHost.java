@@ -29,14 +29,13 @@ public final class EmbeddedHost extends Host implements AutoCloseable {
         return start(EmbeddedConcord.builder());
     }
 
-    /** Starts a store with the settings of the {@link SharedCluster} and those of the builder. One store starts at a time. */
-    static synchronized EmbeddedHost start(EmbeddedConcord.Builder builder) {
-        var others = EmbeddedLog.threadGroups();
+    /** Starts a store with the settings of the {@link SharedCluster} and those of the builder. */
+    static EmbeddedHost start(EmbeddedConcord.Builder builder) {
         var store = builder.setting("concord.watch.progress-millis", SharedCluster.PROGRESS_MILLIS)
                 .setting("concord.auth.clock-skew-seconds", "0")
                 .setting("concord.request.timeout-millis", Clusters.REQUEST_TIMEOUT_MILLIS)
                 .start();
-        return new EmbeddedHost(store, EmbeddedLog.ofNewStore(others));
+        return new EmbeddedHost(store, EmbeddedLog.of(store));
     }
 
     /** Lets a server create a token, with the token of an administrator. */

@@ -1,11 +1,8 @@
 package io.concord.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.concord.embedded.EmbeddedConcord;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.logging.Handler;
@@ -13,6 +10,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
+import org.assertj.core.util.introspection.FieldSupport;
 
 /** Collects what one embedded server logs at INFO or above. Its threads have a group that separates them from other servers. */
 final class EmbeddedLog extends Handler implements AutoCloseable {
@@ -23,24 +21,13 @@ final class EmbeddedLog extends Handler implements AutoCloseable {
         this.threads = threads;
     }
 
-    /** Returns the thread groups of all running embedded servers. */
-    static Set<ThreadGroup> threadGroups() {
-        var groups = new HashSet<ThreadGroup>();
-        for (var thread : Thread.getAllStackTraces().keySet()) {
-            var group = thread.getThreadGroup();
-            if (group != null && group.getName().equals("concord-store")) {
-                groups.add(group);
-            }
+    /** Asks the store for its group, because other tests start stores at the same time. */
+    static EmbeddedLog of(EmbeddedConcord store) {
+        Object part = store;
+        for (var field : List.of("store", "created", "server", "threads")) {
+            part = FieldSupport.EXTRACTION.fieldValue(field, Object.class, part);
         }
-        return groups;
-    }
-
-    /** @param others the {@link #threadGroups} before the server started */
-    static EmbeddedLog ofNewStore(Set<ThreadGroup> others) {
-        var groups = threadGroups();
-        groups.removeAll(others);
-        assertThat(groups).as("thread groups of the new server").hasSize(1);
-        var log = new EmbeddedLog(groups.iterator().next());
+        var log = new EmbeddedLog((ThreadGroup) part);
         Logger.getLogger("").addHandler(log);
         return log;
     }
