@@ -31,7 +31,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
 
-/** What the annotations and the signature of one method say. */
+/** The cache annotations and the result type of one method. */
 final class CachedMethod {
     static final boolean HAS_REACTOR =
             ClassUtils.isPresent("reactor.core.publisher.Flux", CachedMethod.class.getClassLoader());

@@ -34,7 +34,7 @@ final class DelayedPuts implements TransactionSynchronization {
     /**
      * Marks their end. Not needed if all puts have reached their caches.
      *
-     * @param call makes the call current, and returns the way back
+     * @param call makes the call current, and returns an action that restores the previous one
      */
     void end(Supplier<Runnable> call) {
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {

@@ -254,7 +254,7 @@ class MethodCall implements MethodInvocation, CallContext {
         return Thread.currentThread() == caller;
     }
 
-    /** A local hit does not need it. */
+    /** Looks the method up on first use, because a local hit does not need it. */
     final CachedMethod method() {
         if (method == null) {
             method = source.of(getMethod(), getThis());

@@ -25,7 +25,7 @@ record Writes(
         DirectMisses directMisses,
         BiFunction<Object, @Nullable Object, Object> storable,
         Executor continuations) {
-    /** A write that is ready to start. Only a load is no change. */
+    /** A write that is ready to start. It is either a load or a change. */
     record Write(@Nullable MethodCall call, boolean isLoad, Function<CachedResults, CompletionStage<?>> start) {}
 
     private interface Store {

@@ -44,7 +44,7 @@ public final class CacheTransaction {
         int size();
     }
 
-    /** What may become of the change of a {@link #write}, and what has. */
+    /** Whether the change of the running {@link #write} may wait for the next batch, and whether it does. */
     private enum Delay {
         FORBIDDEN,
         ALLOWED,
@@ -120,7 +120,7 @@ public final class CacheTransaction {
         waiting.accept(stage);
     }
 
-    /** Returns whether the change of this thread's {@link #write} may wait for the next batch. If so, it must. Not for adapters. */
+    /** Returns whether the change of this thread's {@link #write} may wait for the next batch. After true, the caller must not send it. Not for adapters. */
     public boolean defer() {
         var open = open();
         if (!open.writing.isHeldByCurrentThread() || open.delay == Delay.FORBIDDEN || !defers()) {

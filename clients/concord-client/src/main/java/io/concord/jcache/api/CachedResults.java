@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * to the next batch. The {@link CallContext#transaction transaction} of its call sends it again at its end.
  */
 public interface CachedResults {
-    /** Returns the same results for the operations of one call. Otherwise the policy is their context. */
+    /** Returns a view of this cache whose operations use the context of one call. Without it, they use the policy. */
     default CachedResults in(CallContext call) {
         return this;
     }

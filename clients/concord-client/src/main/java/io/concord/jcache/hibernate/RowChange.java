@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a transaction knows about its change of one key. Guarded by its {@link TransactionContext}. */
+/** A transaction's change of one key, with the new value if that is known. Guarded by its {@link TransactionContext}. */
 final class RowChange {
     /** Whether no transaction can have seen the row, so that it needs no mark. */
     boolean isInsert = true;

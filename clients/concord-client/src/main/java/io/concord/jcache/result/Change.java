@@ -35,7 +35,7 @@ public final class Change {
     /** The application's own removal, which the cache's writer and statistics see. Only the first eviction runs it. */
     private @Nullable Supplier<CompletionStage<Boolean>> removal;
 
-    /** Whether each attempt runs the removal. */
+    /** Whether this is a note: the write of a mark or of a table's timestamp. Each attempt repeats that write. */
     boolean isNote;
 
     private Change(ResultState cache, Scope scope) {
@@ -50,7 +50,7 @@ public final class Change {
         return change;
     }
 
-    /** Returns a write of an entry that tells readers about the other changes. It arrives with them, or they are sent again. */
+    /** Returns a note, whose entry tells readers about the other changes. If a batch with a note is split, it is resent. */
     public static Change noting(ResultState cache, Scope entry, Supplier<CompletionStage<?>> write) {
         var change = evicting(cache, entry, () -> write.get().thenApply(written -> false));
         change.isNote = true;

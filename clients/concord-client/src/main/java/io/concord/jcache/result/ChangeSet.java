@@ -165,7 +165,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
         filled.add(new Target(cache, filled.size() < TARGETS_MAX ? scope : Scope.ALL));
     }
 
-    /** Returns the way to undo it. */
+    /** Keeps a loaded value for this transaction only. Returns an action that drops the value. */
     synchronized Runnable keepPrivately(ResultState cache, Slot slot, Load load) {
         if (privateLoads.size() >= PRIVATE_LOADS_MAX) {
             privateLoads.clear();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One call's use of one cache. Its loads get the stamp of the oldest data that the call can have read, and its changes enter the
- * {@link ChangeSet} of its transaction. In doubt, the entry goes. {@link io.concord.jcache.api.CachedResults} has the contracts.
+ * {@link ChangeSet} of its transaction. If a value may be old, it is evicted. {@link io.concord.jcache.api.CachedResults} has the contracts.
  */
 public record ResultCall(ResultState cache, CallContext call) {
     /** Returns whether the call's transaction may know better than the cache, so that a read must use a slot. */
@@ -113,7 +113,7 @@ public record ResultCall(ResultState cache, CallContext call) {
         return transaction != null && transaction.hasFailed();
     }
 
-    /** Uses the outermost transaction, which has the snapshot. Returns the way to undo it. */
+    /** Uses the outermost transaction, which has the snapshot. Returns an action that drops the value. */
     private Runnable keepPrivately(CacheTransaction transaction, Slot slot, ChangeSet.Load load) {
         var outer = transaction.outer();
         var owner = outer != null && outer.defers() ? outer : transaction;

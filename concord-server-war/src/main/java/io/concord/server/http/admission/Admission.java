@@ -55,7 +55,7 @@ public class Admission {
         return admit(request, response, auditRecord, caller -> Optional.empty());
     }
 
-    /** Like the method without a reserve. That names the account which pays if the caller's own is empty. */
+    /** Admits a request that may use a second account above the caller's rate limit. The reserve names that account. */
     public Admitted admit(
             HttpServletRequest request,
             HttpServletResponse response,
