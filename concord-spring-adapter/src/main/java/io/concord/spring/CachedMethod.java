@@ -23,6 +23,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.core.BridgeMethodResolver;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodClassKey;
@@ -81,14 +82,20 @@ final class CachedMethod {
     /** The positions of the arguments that the key expression of a load mentions. */
     final List<Integer> keyArguments;
 
+    final Collection<CacheOperation> operations;
+
+    /** The method of the target class, whose parameters the key expressions name. */
+    final Method specific;
+
     private final Source source;
-    private final Collection<CacheOperation> operations;
+    private volatile @Nullable List<ForeseenChange> changes;
 
     private CachedMethod(Source source, Method method, Class<?> target) {
         var all = source.aspect() instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
         var specific = AopUtils.getMostSpecificMethod(method, target);
         var names = new DefaultParameterNameDiscoverer().getParameterNames(specific);
         this.source = source;
+        this.specific = BridgeMethodResolver.findBridgedMethod(specific);
         this.operations =
                 Objects.requireNonNullElse(all == null ? null : all.getCacheOperations(method, target), List.of());
         this.hasCachePut = operations.stream().anyMatch(CachePutOperation.class::isInstance);
@@ -112,6 +119,18 @@ final class CachedMethod {
         return operations.stream()
                 .filter(CacheableOperation.class::isInstance)
                 .anyMatch(load -> mention.matcher(load.getKey()).find());
+    }
+
+    /** Returns the evictions and puts that follow the body. */
+    List<ForeseenChange> changesAfterBody() {
+        var known = changes;
+        if (known == null) {
+            known = source.aspect() instanceof CacheAspectSupport spring
+                    ? ForeseenChange.of(operations, spring, mayHaveDecorator())
+                    : List.of(ForeseenChange.UNKNOWN);
+            changes = known;
+        }
+        return known;
     }
 
     /** Returns whether the application may have code between Spring and the caches. Such code may handle their failures. */

@@ -4,6 +4,8 @@ import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,9 +25,16 @@ final class ClientManager {
     private final @Nullable ConcordCachingProvider provider;
     private final Set<Cache<?, ?>> created = ConcurrentHashMap.newKeySet();
 
+    private final Map<String, CacheSettings> creating = new ConcurrentHashMap<>();
+
     private ClientManager(CacheManager manager, @Nullable ConcordCachingProvider provider) {
         this.manager = manager;
         this.provider = provider;
+        if (provider == null && manager instanceof ConcordCaches concord) {
+            // The client must know at its creation that a cache has local values.
+            concord.configureCaches(cache ->
+                    Optional.ofNullable(creating.get(cache.getName())).ifPresent(settings -> settings.applyTo(cache)));
+        }
     }
 
     static ClientManager given(CacheManager manager) {
@@ -69,14 +78,19 @@ final class ClientManager {
 
     private Cache<Object, Object> create(String name, CacheSettings settings, boolean statistics) {
         var expiry = settings.expiry().orElseGet(EternalExpiryPolicy::factoryOf);
-        var cache = manager.createCache(
-                name,
-                new MutableConfiguration<Object, Object>()
-                        .setExpiryPolicyFactory(expiry)
-                        .setStatisticsEnabled(statistics)
-                        .setManagementEnabled(statistics));
-        created.add(cache);
-        return cache;
+        creating.put(name, settings);
+        try {
+            var cache = manager.createCache(
+                    name,
+                    new MutableConfiguration<Object, Object>()
+                            .setExpiryPolicyFactory(expiry)
+                            .setStatisticsEnabled(statistics)
+                            .setManagementEnabled(statistics));
+            created.add(cache);
+            return cache;
+        } finally {
+            creating.remove(name);
+        }
     }
 
     /** Closes the caches and the provider that this object opened, and nothing else. Entries stay in the cluster. */

@@ -35,6 +35,9 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     public void put(Object key, @Nullable Object value) {
         if (delays()) {
             var put = writes.put(key, value, true);
+            if (!put.isLoad()) {
+                expect(key);
+            }
             afterCommit("a put", () -> put, eviction(key));
         } else {
             direct.put(key, value);
@@ -45,6 +48,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     public void evict(Object key) {
         if (delays()) {
             var eviction = eviction(key);
+            expect(key);
             afterCommit("an eviction", eviction, eviction);
         } else {
             direct.evict(key);
@@ -60,10 +64,15 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     @Override
     public void clear() {
         if (delays()) {
+            expect(null);
             afterCommit("a clear", writes::clearing, writes::clearing);
         } else {
             direct.clear();
         }
+    }
+
+    private void expect(@Nullable Object key) {
+        writes.cache().expectChange(Objects.requireNonNull(DatabaseWork.transaction()), key, true);
     }
 
     private void afterCommit(String what, Supplier<Write> change, Supplier<Write> ifUnknown) {

@@ -127,6 +127,7 @@ final class JtaTransactions implements Synchronization {
     @Override
     public void beforeCompletion() {
         changes.beforeCommit();
+        Forecast.await(changes.announce());
     }
 
     /** A rollback counts as unknown, because some of the work has already run for Spring's early commit. */

@@ -59,6 +59,18 @@ final class MethodCache implements ResultPolicy {
         return call == null ? results : results.in(call);
     }
 
+    /** See {@link CachedResults#expectChange}. */
+    void expectChange(CacheTransaction transaction, @Nullable Object key, boolean isCertain) {
+        try {
+            if (settings.awaitWrites() && results.isLocal()) {
+                results.in(new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false))
+                        .expectChange(key, isCertain);
+            }
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "a change was not announced; the change itself will report the reason", e);
+        }
+    }
+
     /** Waits for a recent stamp, so that a put does not take an old change for a race. */
     void refreshStamp() {
         if (settings.awaitWrites()) {

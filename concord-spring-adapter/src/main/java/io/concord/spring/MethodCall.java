@@ -9,14 +9,18 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.util.ObjectUtils;
 
 /**
@@ -25,6 +29,9 @@ import org.springframework.util.ObjectUtils;
  */
 class MethodCall implements MethodInvocation, CallContext {
     private static final ThreadLocal<@Nullable MethodCall> CURRENT = new ThreadLocal<>();
+
+    /** Half the life of an announcement. */
+    private static final long ANNOUNCED_NANOS_MAX = TimeUnit.SECONDS.toNanos(25);
 
     final CachedMethod.Source source;
     private final MethodInvocation invocation;
@@ -44,7 +51,14 @@ class MethodCall implements MethodInvocation, CallContext {
     private boolean hasReturned;
     private @Nullable Object returned;
     private @Nullable Supplier<@Nullable MethodCache> resolved;
+
+    /** The caches that Spring has looked up before the last one. */
+    private @Nullable List<Supplier<@Nullable MethodCache>> resolvedEarlier;
+
     private int puts;
+
+    /** When the changes were last announced; 0 for never. */
+    private long announcedNanos;
 
     /** When the last read missed; 0 once the load is counted. */
     private long missedNanos;
@@ -81,9 +95,23 @@ class MethodCall implements MethodInvocation, CallContext {
     /** Notes a cache that Spring has looked up for the current call. */
     static void resolved(Supplier<@Nullable MethodCache> cache) {
         var call = current();
-        if (call != null) {
-            call.resolved = cache;
+        if (call == null) {
+            return;
         }
+        if (call.resolved != null) {
+            call.resolvedEarlier = call.resolvedEarlier == null ? new ArrayList<>(2) : call.resolvedEarlier;
+            call.resolvedEarlier.add(call.resolved);
+        }
+        call.resolved = cache;
+    }
+
+    /** Returns Concord's caches among those of the method's operations. */
+    final List<MethodCache> resolvedCaches() {
+        return Stream.concat(Stream.ofNullable(resolvedEarlier).flatMap(List::stream), Stream.ofNullable(resolved))
+                .map(Supplier::get)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
     }
 
     /** Runs Spring's interceptor. */
@@ -136,13 +164,49 @@ class MethodCall implements MethodInvocation, CallContext {
         }
     }
 
+    /** The annotations of JSR-107 are not among the operations. Those that load have missed by now. */
+    private boolean changesAfterBody() {
+        return DatabaseWork.HAS_TRANSACTIONS
+                && (!method().onlyLoads || (misses == null && !(source.aspect() instanceof CacheAspectSupport)));
+    }
+
+    /**
+     * Only the method's own transaction is followed by the changes at once. After another one, the body may run for long, or fail. So
+     * its values stay in use, unless this instance dies.
+     */
+    private void announceChanges(@Nullable String transaction) {
+        long now = System.nanoTime();
+        boolean isOwn = transaction != null
+                && transaction.endsWith("." + getMethod().getName())
+                && announcedNanos == 0
+                && !source.isAsynchronous(getMethod());
+        if (announcedNanos != 0 && now - announcedNanos < ANNOUNCED_NANOS_MAX) {
+            return;
+        }
+        announcedNanos = now;
+        var caches = resolvedCaches().stream()
+                .filter(cache -> cache.results.isLocal())
+                .toList();
+        for (var change : caches.isEmpty() ? List.<ForeseenChange>of() : method().changesAfterBody()) {
+            var key = change.key(method().specific, this);
+            boolean isCertain =
+                    isOwn && !change.isConditional() && (key != null || change.keys() == ForeseenChange.Keys.ALL);
+            caches.stream()
+                    .filter(cache -> change.concerns(cache.entries.getName()))
+                    .forEach(cache -> cache.expectChange(ownChanges(), key, isCertain));
+        }
+        Forecast.await(ownChanges().announce());
+    }
+
     final @Nullable Object runBody() throws Throwable {
         if (misses == null) {
             beginChange();
         }
         var before = enter(null);
         try {
-            return storesResult() ? LoadingThreads.during(invocation::proceed) : invocation.proceed();
+            Forecast.Body body =
+                    storesResult() ? () -> LoadingThreads.during(invocation::proceed) : invocation::proceed;
+            return changesAfterBody() ? Forecast.during(this::announceChanges, body) : body.run();
         } finally {
             CURRENT.set(before);
         }
@@ -184,14 +248,20 @@ class MethodCall implements MethodInvocation, CallContext {
         return transaction != null ? transaction : changes;
     }
 
+    /** Returns the call's own changes, which it sends at its end. */
+    final CacheTransaction ownChanges() {
+        var own = changes;
+        if (own == null) {
+            own = CacheTransaction.collecting(null);
+            changes = own;
+        }
+        return own;
+    }
+
     /** Like {@link #transaction}, for a change. */
     final CacheTransaction transactionOfChange() {
         var transaction = transaction();
-        if (transaction == null) {
-            transaction = CacheTransaction.collecting(null);
-            changes = transaction;
-        }
-        return transaction;
+        return transaction != null ? transaction : ownChanges();
     }
 
     @Override

@@ -18,6 +18,7 @@ import reactor.core.scheduler.Schedulers;
 final class ReactiveTransactions implements TransactionSynchronization {
     private final Queue<CacheTransaction> calls = new ConcurrentLinkedQueue<>();
 
+    private final CacheTransaction all = new CacheTransaction();
     private final long beganNanos;
 
     private ReactiveTransactions(long beganNanos) {
@@ -46,8 +47,17 @@ final class ReactiveTransactions implements TransactionSynchronization {
     }
 
     @Override
+    public Mono<Void> beforeCommit(boolean readOnly) {
+        calls.forEach(call -> call.copyTo(all));
+        all.beforeCommit();
+        var announced = all.announce().toCompletableFuture();
+        return announced.isDone()
+                ? Mono.empty()
+                : Mono.fromFuture(announced, true).then().publishOn(Schedulers.boundedElastic());
+    }
+
+    @Override
     public Mono<Void> afterCompletion(int status) {
-        var all = new CacheTransaction();
         calls.forEach(call -> call.copyTo(all));
         if (all.size() == 0) {
             return Mono.empty();

@@ -193,6 +193,10 @@ final class Transactions implements TransactionSynchronization {
         completing = true;
         if (changes != null) {
             changes.beforeCommit();
+            Forecast.await(changes.announce());
+        }
+        if (atomic && !readOnly) {
+            Forecast.beforeCommit(TransactionSynchronizationManager.getCurrentTransactionName());
         }
     }
 

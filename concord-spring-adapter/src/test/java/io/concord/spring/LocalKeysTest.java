@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.embedded.ConcordTest;
@@ -228,7 +229,10 @@ class LocalKeysTest {
                 new LinkedHashSet<>(List.of(2, 1)),
                 new HashMap<>(Map.of("size", Optional.of(1))));
 
-        for (var writer : List.of(reader, start(LOCAL), start(CacheSettings.DEFAULTS))) {
+        for (var next : List.<Supplier<Cache>>of(() -> reader, () -> start(LOCAL), () -> start(CacheSettings.DEFAULTS))) {
+            var writer = next.get();
+            // The first shared use drops all local values.
+            writer.put("first", "use");
             for (var evicted : keys) {
                 keys.forEach(key -> reader.get(key, () -> "old"));
 

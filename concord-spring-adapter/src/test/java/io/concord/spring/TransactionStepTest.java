@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.core.operation.DataOperation;
+import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;
@@ -112,11 +113,17 @@ class TransactionStepTest {
         private StoreConnection watched(StoreConnection store) {
             var proxy = new ProxyFactory(StoreConnection.class, (MethodInterceptor) call -> {
                 var name = call.getMethod().getName();
-                if (name.equals("atomically") || (name.equals("write") && store.atomicStep() == null)) {
+                boolean isNotice = name.equals("toLeader") && call.getArguments()[0] instanceof BatchOperation.Notify;
+                if (name.equals("atomically")
+                        || (isNotice
+                                && !((BatchOperation.Notify) call.getArguments()[0])
+                                        .notices()
+                                        .isEmpty())
+                        || (name.equals("write") && store.atomicStep() == null)) {
                     requests.incrementAndGet();
                 }
                 return isCutOff.get()
-                                && name.equals("write")
+                                && (isNotice || name.equals("write"))
                                 && !(call.getArguments()[0] instanceof DataOperation.OpenCache)
                         ? CompletableFuture.failedFuture(new UnavailableException("no member answers", null))
                         : call.getMethod().invoke(store, call.getArguments());

@@ -25,7 +25,7 @@ class EmbeddedUpgradeIT {
 
             var finished = Shell.of(host, TokenGroup.ADMIN).concord("upgrade", "finish");
 
-            assertThat(finished.out()).as(finished.err()).isEqualTo("the cluster uses formats up to level 4\n");
+            assertThat(finished.out()).as(finished.err()).isEqualTo("the cluster uses formats up to level 5\n");
             admin.put("config/limit", "2");
         }
 

@@ -11,8 +11,10 @@ import io.concord.client.Concord;
 import io.concord.core.format.FormatVersions;
 import io.concord.it.spring.CachedMethodLoad;
 import io.concord.it.versions.RowsApplication;
+import io.concord.it.versions.VersionCall;
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -188,7 +190,8 @@ class UpgradeIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void local_caches_of_both_releases_work_while_members_leave_the_last_release_and_go_back_to_it() throws Exception {
+    void local_caches_of_both_releases_work_while_members_leave_the_last_release_go_back_and_leave_it_for_good()
+            throws Exception {
         var last = ServerRelease.built(ServerRelease.LAST);
         start(last);
         try (var database = new Postgres();
@@ -206,11 +209,39 @@ class UpgradeIT {
             awaitLocalHitsAndWrites(rows);
             restart("n1", last, true);
             awaitLocalHitsAndWrites(rows);
+            restart("n1", ServerRelease.current(), true);
+            restart("n3", ServerRelease.current(), true);
+            finishUpgrade();
+            awaitLocalHitsAndWrites(rows);
+
+            // Without the released client, the cache becomes direct. Its return ends that.
+            rows.start(1, database.url(), "1", RowsApplication.LOCAL);
+            rows.awaitUntil("evictions without commits", () -> evictsWithoutCommits(rows));
+            rows.startWith(ServerRelease.lastClientClassPath(), 1, database.url(), "1", RowsApplication.LOCAL);
+            awaitLocalHitsAndWrites(rows);
             rows.finish();
 
             assertThat(rows.history().staleReads()).isEmpty();
         }
         ALL.forEach(this::assertNoOtherDigest);
+    }
+
+    /** Two tenths of the writes evict a tag, which always needs a commit. */
+    private boolean evictsWithoutCommits(VersionClients rows) {
+        try {
+            long commits = commitIndex();
+            long writes = rows.history().count(VersionCall.Kind.WRITTEN);
+            rows.awaitWrites(RowsApplication.KEYS, 10);
+            return commitIndex() - commits < rows.history().count(VersionCall.Kind.WRITTEN) - writes;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private long commitIndex() throws IOException {
+        return Client.json(admin("n1").send("GET", "/v1/cluster/status", null))
+                .getJsonNumber("commitIndex")
+                .longValue();
     }
 
     private static void awaitLocalHitsAndWrites(VersionClients rows) throws IOException {

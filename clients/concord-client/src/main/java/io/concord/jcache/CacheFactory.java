@@ -2,6 +2,7 @@ package io.concord.jcache;
 
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Namespace;
+import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.event.EventSource;
 import io.concord.jcache.near.Borrower;
@@ -20,6 +21,7 @@ import io.concord.jcache.setup.CacheSetup;
 import io.concord.transport.SharedWatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Configuration;
 import javax.cache.configuration.Factory;
@@ -35,7 +37,7 @@ record CacheFactory(
      * @throws IllegalArgumentException if the name or the configuration is invalid
      * @throws UnsupportedOperationException if the configuration requires storage by reference
      */
-    <K, V> ClusteredCache<K, V> make(String name, Configuration<K, V> given) {
+    <K, V> ClusteredCache<K, V> make(String name, Configuration<K, V> given, Consumer<ConcordCache<?, ?>> configurer) {
         var namespace = namespace(name);
         var configuration = new LiveConfiguration<>(given);
         var complete = configuration.copy();
@@ -92,16 +94,23 @@ record CacheFactory(
                         threads.steps()));
         listeners.bind(new CacheListeners<>(
                 new EventSource<>(cache, namespace, store.keys(), store.values(), watch, environment.timeout())));
-        opened(cache, complete, watch);
+        opened(cache, complete, watch, configurer);
         return cache;
     }
 
     /** Creates the namespace, registers listeners and MBeans, and starts the watch. If that fails, closes the cache again. */
     private static <K, V> void opened(
-            ClusteredCache<K, V> cache, CompleteConfiguration<K, V> configuration, SharedWatch watch) {
+            ClusteredCache<K, V> cache,
+            CompleteConfiguration<K, V> configuration,
+            SharedWatch watch,
+            Consumer<ConcordCache<?, ?>> configurer) {
         var open = cache.open();
-        open.wiring().store().opening().begin();
         try {
+            configurer.accept(cache);
+            // Local values need no entries, and an opening would tell the cluster that the cache has some.
+            if (!open.settings().isLocal() || open.wiring().store().near().isBounded()) {
+                open.wiring().store().opening().begin();
+            }
             configuration.getCacheEntryListenerConfigurations().forEach(open.listeners()::register);
             watch.begin();
             open.beans().enableStatistics(configuration.isStatisticsEnabled());

@@ -85,7 +85,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         return new ClusteredResults(this, context);
     }
 
-    private ResultCall rules() {
+    final ResultCall rules() {
         return new ResultCall(state, call);
     }
 
@@ -228,8 +228,12 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
 
     private CompletionStage<?> evictAll(Object key, Collection<Key> names) {
         return CompletableFuture.allOf(names.stream()
-                .map(name -> rules().evict(entries.slot(key, name, steps, null)).toCompletableFuture())
+                .map(name -> evictName(key, name).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    CompletionStage<Boolean> evictName(Object key, Key name) {
+        return rules().evict(entries.slot(key, name, steps, null));
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.Values;
-import io.concord.jcache.local.Subscriber;
+import io.concord.jcache.local.LocalCaches;
 import io.concord.jcache.management.Reporter;
 import io.concord.jcache.near.Borrower;
 import io.concord.jcache.near.NearCache;
@@ -49,7 +49,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final EvictionRetries evictionRetries = new EvictionRetries();
-    final Subscriber subscriber;
+    final LocalCaches localCaches;
     private final ConcordCachingProvider provider;
     private final URI uri;
     private final WeakReference<ClassLoader> classLoader;
@@ -69,14 +69,14 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
             Properties properties,
             ManagerEnvironment environment,
             ManagerThreads threads,
-            Subscriber subscriber) {
+            LocalCaches localCaches) {
         this.provider = provider;
         this.uri = key.uri();
         this.classLoader = new WeakReference<>(key.classLoader());
         this.properties = properties;
         this.environment = environment;
         this.threads = threads;
-        this.subscriber = subscriber;
+        this.localCaches = localCaches;
         this.factory =
                 new CacheFactory(this, environment, threads, new Borrower(environment.connection(), threads.timer()));
     }
@@ -112,8 +112,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         if (caches.containsKey(name)) {
             throw new CacheException("this manager has a cache '" + name + "' already");
         }
-        var cache = factory.make(name, configuration);
-        configurers.forEach(action -> action.accept(cache));
+        var cache = factory.make(name, configuration, made -> configurers.forEach(action -> action.accept(made)));
         hibernate.warnIfUnprotected();
         caches.put(name, cache);
         reporter.ifPresent(cache::reportTo);
@@ -176,7 +175,8 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
             var opening = cache.open().wiring().store().opening();
             cache.close();
             var caller = CallerThread.ofChange(threads.steps());
-            caller.await(opening.begin().handle((opened, failure) -> namespace).thenCompose(removals()::destroy));
+            CompletionStage<?> opened = opening.isDelayed() ? CompletableFuture.completedFuture(true) : opening.begin();
+            caller.await(opened.handle((open, failure) -> namespace).thenCompose(removals()::destroy));
         } else {
             CallerThread.ofChange(threads.steps()).await(removals().destroy(namespace));
         }
@@ -222,7 +222,11 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
 
     @Override
     public CompletionStage<?> prepareForTransactions() {
-        return subscriber.stamps().fetch().handle((done, failure) -> true);
+        return localCaches
+                .locate()
+                .thenCombine(
+                        localCaches.stamps().fetch().handle((done, failure) -> true),
+                        (located, fetched) -> localCaches.stamps().now());
     }
 
     @Override
@@ -272,7 +276,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
 
     @Override
     public void dropLocalValues() {
-        subscriber.dropValues();
+        localCaches.dropValues();
         caches.values().forEach(cache -> cache.open().wiring().store().opening().noteReset());
         if (!closed && environment.connection().stamp() != 0) {
             // With a stamp from before the reset, the next transaction could store nothing.
@@ -301,7 +305,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
         }
         provider.forget(this);
         new ArrayList<>(caches.values()).forEach(Cache::close);
-        subscriber.close();
+        localCaches.close();
         factory.borrower().close();
         reporter.ifPresent(Reporter::close);
         threads.close();

@@ -1,7 +1,7 @@
 package io.concord.jcache;
 
 import io.concord.jcache.api.ConcordCaches;
-import io.concord.jcache.local.Subscriber;
+import io.concord.jcache.local.LocalCaches;
 import io.concord.settings.ClientSettings;
 import java.net.URI;
 import java.util.ArrayList;
@@ -87,8 +87,8 @@ public class ConcordCachingProvider implements CachingProvider {
             var environment = environments.apply(key, properties);
             var threads = ManagerThreads.of(key.classLoader());
             var reporter = environment.reporter(properties.getProperty(ConcordCaches.APPLICATION, ""));
-            var subscriber = new Subscriber(environment.connection(), threads.timer());
-            var manager = new ConcordCacheManager(this, key, properties, environment, threads, subscriber);
+            var localCaches = new LocalCaches(environment.connection(), threads.timer());
+            var manager = new ConcordCacheManager(this, key, properties, environment, threads, localCaches);
             reporter.ifPresent(manager::reportTo);
             environment.connection().attach(manager);
             return manager;

@@ -13,6 +13,7 @@ import io.concord.jcache.result.ResultCall;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore.FillResult;
 import io.concord.jcache.result.ResultStore.Slot;
+import io.concord.jcache.result.Scope;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -94,6 +95,22 @@ final class LocalResults extends ClusteredResults {
     @Override
     List<Key> aliases(Slot slot) {
         return slot instanceof LocalSlot local ? values.keys().aliases(local.named()) : super.aliases(slot);
+    }
+
+    @Override
+    CompletionStage<Boolean> evictName(Object key, Key name) {
+        return isLocal() ? rules().evictName(name) : super.evictName(key, name);
+    }
+
+    @Override
+    public void expectChange(@Nullable Object key, boolean isCertain) {
+        if (key == null) {
+            rules().expect(Scope.ALL, isCertain);
+        } else if (isLocal()) {
+            var slot = slot(key, steps);
+            rules().expect(slot.scope(), isCertain);
+            aliases(slot).forEach(alias -> rules().expect(new Scope.One(alias), isCertain));
+        }
     }
 
     @Override

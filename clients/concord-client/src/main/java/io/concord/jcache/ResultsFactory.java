@@ -28,7 +28,7 @@ final class ResultsFactory {
     }
 
     CachedResults make(ClusteredCache<Object, Object> cache, Call<Object, Object> background, ResultPolicy policy) {
-        var entries = new ResultEntries(cache, background, policy.keyPrefix(), manager.subscriber.stamps());
+        var entries = new ResultEntries(cache, background, policy.keyPrefix(), manager.localCaches.stamps());
         var settings = cache.open().settings();
         var mode = settings.mode(policy);
         if (mode.isLocal() && !entries.hasLoaderOrWriter()) {
@@ -47,11 +47,14 @@ final class ResultsFactory {
                     mode.onUnavailable() == OnUnavailable.STALE);
             var activity = cache.open().wiring().statistics().activity();
             activity.answerWith(new LocalSearch(values, activity)::answer);
-            return new LocalResults(cache, entries, values, new ResultState(values, policy, manager.evictionRetries));
+            var state = new ResultState(values, policy, manager.evictionRetries);
+            values.deliverFrom(state);
+            return new LocalResults(cache, entries, values, state);
         }
         if (mode.isLocal()) {
             warn("values=local has no effect on cache '" + cache.getName() + "': it has a loader or a writer");
         }
+        cache.open().wiring().store().opening().endDelay();
         return new ClusteredResults(cache, entries, new ResultState(entries, policy, manager.evictionRetries));
     }
 
@@ -71,7 +74,7 @@ final class ResultsFactory {
         if (made == null) {
             var store = open.wiring().store();
             made = new Subscription(
-                    manager.subscriber,
+                    manager.localCaches,
                     store.namespace(),
                     store.opening(),
                     open.settings().current().localEntriesMax());

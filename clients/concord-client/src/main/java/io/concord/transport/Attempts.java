@@ -2,6 +2,7 @@ package io.concord.transport;
 
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.batch.BatchResponse;
 import io.concord.settings.TransportSettings;
 import io.concord.transport.runtime.TransportEnvironment;
@@ -119,7 +120,14 @@ final class Attempts {
 
     /** Answers can overtake each other. Only the opening of a cache lowers the stamp: a new cluster of an earlier release names no id. */
     private void learnStamp(BatchResponse response, Generation generation) {
-        long answered = generation.clientStamp(response.stamp());
+        long raw = response.stamp();
+        // News prove that all members know stamps, as an opening does.
+        if (raw == 0
+                && response.replies().size() == 1
+                && response.replies().get(0).outcome() instanceof BatchOutcome.News news) {
+            raw = news.position().stamp();
+        }
+        long answered = generation.clientStamp(raw);
         if (answered > stamp
                 || (answered != 0
                         && response.replies().stream()

@@ -42,6 +42,8 @@ final class Batch {
         // A server of an earlier release refuses a whole batch with an operation that it does not know.
         if (!operations.isEmpty()
                 && (operations.get(0).opensCache() != pending.opensCache()
+                        || operations.get(0).needsFifthLevel()
+                        || pending.needsFifthLevel()
                         || (!mixesLevels && operations.get(0).needsFourthLevel() != pending.needsFourthLevel()))) {
             return false;
         }

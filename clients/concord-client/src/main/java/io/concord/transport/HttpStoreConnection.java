@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpStoreConnection implements StoreConnection {
     private final RequestIds requestIds = new RequestIds();
+    private final StampLine stamps = new StampLine();
+    private final Duration timeout;
     private final ClientThreads threads;
     private final HttpExchange http;
     private final Optional<StandingExchange> standing;
@@ -72,6 +74,7 @@ public final class HttpStoreConnection implements StoreConnection {
             @Nullable EmbeddedLink link,
             Function<Failure, ? extends RuntimeException> exceptions) {
         this.link = link;
+        this.timeout = settings.transport().timeout();
         var tls = Tls.context(settings.tls());
         threads = new ClientThreads();
         tokens = TokenSource.of(settings, threads);
@@ -144,7 +147,17 @@ public final class HttpStoreConnection implements StoreConnection {
 
     @Override
     public long stamp() {
-        return dispatcher.stamp();
+        return stamps.newest(dispatcher.stamp());
+    }
+
+    @Override
+    public long tick() {
+        return stamps.tick();
+    }
+
+    @Override
+    public Duration timeout() {
+        return timeout;
     }
 
     @Override
@@ -160,13 +173,25 @@ public final class HttpStoreConnection implements StoreConnection {
 
     @Override
     public CompletionStage<Outcome> changes(BatchOperation.Changes changes) {
+        return besideBatches(changes);
+    }
+
+    @Override
+    public CompletionStage<Outcome> toLeader(BatchOperation.ToLeader request) {
+        leaderSearch.onOperation();
+        return besideBatches(request);
+    }
+
+    private CompletionStage<Outcome> besideBatches(BatchOperation.Read read) {
         var generation = http.cluster().current();
         return loans.send(
-                        PendingOperation.of(changes),
-                        changes.renews() ? LoanRequests.HOLD_NANOS : LoanRequests.TIMEOUT_NANOS)
+                        PendingOperation.of(read), read.stale() ? LoanRequests.TIMEOUT_NANOS : LoanRequests.HOLD_NANOS)
                 .whenComplete((outcome, failure) -> {
                     if (outcome instanceof BatchOutcome.Changed changed) {
                         dispatcher.raiseStamp(generation.clientStamp(changed.stamp()));
+                    } else if (outcome instanceof BatchOutcome.News news) {
+                        dispatcher.raiseStamp(
+                                generation.clientStamp(news.position().stamp()));
                     }
                 });
     }
@@ -214,12 +239,12 @@ public final class HttpStoreConnection implements StoreConnection {
 
     @Override
     public long clusterStamp(long clientStamp) {
-        return http.cluster().current().clusterStamp(clientStamp);
+        return http.cluster().current().clusterStamp(stamps.inLog(clientStamp));
     }
 
     @Override
     public long clientStamp(long clusterStamp) {
-        return http.cluster().current().clientStamp(clusterStamp);
+        return stamps.of(http.cluster().current().clientStamp(clusterStamp));
     }
 
     @Override
@@ -251,12 +276,13 @@ public final class HttpStoreConnection implements StoreConnection {
 
     @Override
     public CompletionStage<Reply> write(DataOperation.Change change) {
-        return submit(PendingOperation.of(change, requestIds.next()));
+        return submit(PendingOperation.of(stamps.inLog(change), requestIds.next()));
     }
 
     @Override
     public CompletionStage<Reply> write(DataOperation.Change change, Duration left) {
-        return submit(PendingOperation.of(change, requestIds.next()).within(left));
+        return submit(
+                PendingOperation.of(stamps.inLog(change), requestIds.next()).within(left));
     }
 
     /**

@@ -144,6 +144,13 @@ final class PendingOperation {
                 : operation instanceof BatchOperation.Changes;
     }
 
+    /** Returns whether the operation needs format level 5. It travels alone, and its caller falls back to another one. */
+    boolean needsFifthLevel() {
+        return operation instanceof BatchOperation.Write write
+                ? write.change() instanceof Subscribe subscribe && subscribe.relayed()
+                : operation instanceof BatchOperation.ToLeader;
+    }
+
     /** Returns whether this is a write whose outcome has an entry. */
     boolean isReturning() {
         return operation instanceof BatchOperation.Write write

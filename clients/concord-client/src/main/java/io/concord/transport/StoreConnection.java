@@ -76,6 +76,21 @@ public interface StoreConnection extends AutoCloseable {
         return read(changes).thenApply(Reply::outcome);
     }
 
+    /** Like {@link #changes}, for a request that the leader answers. */
+    default CompletionStage<Outcome> toLeader(BatchOperation.ToLeader request) {
+        return read(request).thenApply(Reply::outcome);
+    }
+
+    /** Returns a new {@link #stamp} for notices, which the log does not number. See {@link StampLine}. */
+    default long tick() {
+        throw new UnsupportedOperationException("this connection carries no notices");
+    }
+
+    /** Returns the time after which an operation fails. */
+    default Duration timeout() {
+        return Duration.ofSeconds(5);
+    }
+
     /** Runs a step, and only then sends its operations, in as few batches as possible. The step must not wait for them. */
     default <T> T together(Supplier<T> step) {
         return step.get();

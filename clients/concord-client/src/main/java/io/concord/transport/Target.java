@@ -81,6 +81,11 @@ record Target(@Nullable Namespace namespace, @Nullable EntryName entry, long byt
         }
 
         @Override
+        public Target toLeader(BatchOperation.ToLeader request) {
+            return range(null, 1);
+        }
+
+        @Override
         public Target contains(BatchOperation.Contains contains) {
             return entry(contains.at(), 0, 0);
         }

@@ -3,7 +3,7 @@ package io.concord.jcache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
-import io.concord.jcache.local.Subscriber;
+import io.concord.jcache.local.LocalCaches;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
@@ -19,7 +19,7 @@ public final class SimulatedManagers {
     private final Codecs codecs = new Codecs(
             key.classLoader(), SerialSettings.defaults(), settings.values().compressFromBytes());
 
-    public ConcordCaches create(StoreConnection connection, Timer timer, Subscriber subscriber) {
+    public ConcordCaches create(StoreConnection connection, Timer timer, LocalCaches localCaches) {
         var environment = new ManagerEnvironment(
                 connection,
                 settings.transport().timeout(),
@@ -35,6 +35,6 @@ public final class SimulatedManagers {
                 new Properties(),
                 environment,
                 new ManagerThreads(steps, steps, timer, () -> {}),
-                subscriber);
+                localCaches);
     }
 }

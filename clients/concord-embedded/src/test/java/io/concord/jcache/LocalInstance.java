@@ -4,12 +4,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.jcache.api.Values;
 import io.concord.jcache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.NearSettings;
@@ -24,6 +27,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
@@ -43,8 +47,26 @@ final class LocalInstance implements ResultPolicy {
 
     private final ResultMode mode;
 
-    @SuppressWarnings("unchecked")
+    /** The manager learns the mode only after it has opened the cache, so its evictions go through the log. */
     LocalInstance(String address, ResultMode mode, MutableConfiguration<Object, Object> configuration) {
+        this(address, mode, configuration, cache -> {});
+    }
+
+    /** Returns an instance whose evictions are notices. */
+    static LocalInstance direct(String address) {
+        return new LocalInstance(
+                address,
+                new ResultMode(Values.LOCAL, OnUnavailable.MISS),
+                new MutableConfiguration<>(),
+                cache -> cache.resultModeByDefault(Optional.of(Values.LOCAL), Optional.empty()));
+    }
+
+    @SuppressWarnings("unchecked")
+    private LocalInstance(
+            String address,
+            ResultMode mode,
+            MutableConfiguration<Object, Object> configuration,
+            Consumer<ConcordCache<?, ?>> configurer) {
         this.mode = mode;
         var loader = getClass().getClassLoader();
         var properties = new Properties();
@@ -63,6 +85,7 @@ final class LocalInstance implements ResultPolicy {
         manager = new ConcordCachingProvider(
                         (key, ignored) -> SharedStore.environment(connection, NearSettings.STANDARD))
                 .getCacheManager(URI.create("concord://h1/"), null);
+        manager.unwrap(ConcordCaches.class).configureCaches(configurer);
         cache = manager.createCache("prices", configuration).unwrap(ConcordCache.class);
         cache.useForResults(Eviction.UNSET, false);
         results = cache.results(this);

@@ -120,7 +120,7 @@ class LocalValuesTest {
     }
 
     @Test
-    void evictions_share_the_notices_of_their_classes_and_wait_for_them() {
+    void evictions_share_the_version_keys_of_their_classes_and_wait_for_them() {
         var instance = start(LOCAL).leased();
         var notices = new CompletableFuture<Reply>();
         instance.answers = request -> request instanceof DataOperation.Invalidate ? notices : null;
@@ -139,7 +139,7 @@ class LocalValuesTest {
     }
 
     @Test
-    void a_record_is_evicted_from_a_cluster_that_is_too_old_for_notices() {
+    void a_record_is_evicted_from_a_cluster_that_is_too_old_for_version_keys() {
         var writer = start(LOCAL);
         writer.answers = request -> request instanceof DataOperation.Invalidate ? refusal("upgrade-unfinished") : null;
 
@@ -350,8 +350,10 @@ class LocalValuesTest {
     }
 
     @Test
-    void the_log_names_a_cache_beyond_the_limit() {
+    void the_log_names_a_cache_beyond_the_limit_of_a_cluster_without_notices() {
         var instance = start(LOCAL);
+        instance.answers =
+                request -> request instanceof Subscribe joins && joins.relayed() ? refusal("upgrade-unfinished") : null;
         var lines = new CopyOnWriteArrayList<String>();
         var log = Logger.getLogger(Subscription.class.getName());
         log.setFilter(line -> lines.add(line.getMessage()));

@@ -51,6 +51,11 @@ record BatchReads(KeyspaceView view, CacheUse use, Author caller) implements Bat
     }
 
     @Override
+    public Outcome toLeader(BatchOperation.ToLeader request) {
+        throw RequestFailure.invalid("a request for notices must be the only operation of its batch");
+    }
+
+    @Override
     public Outcome contains(BatchOperation.Contains contains) {
         require(contains.at().namespace());
         return new BatchOutcome.Contained(

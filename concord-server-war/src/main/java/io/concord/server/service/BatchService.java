@@ -44,13 +44,19 @@ public final class BatchService {
     private final BatchLimits limits;
     private final Claims claims;
     private final CachePolls polls;
+    private final NoticeRequests notices;
+    private final Executor answers;
 
     public BatchService(ReplicatedLog log, StoreService store, BatchLimits limits) {
-        this(log, store, limits, Claims.NONE, Runnable::run);
+        this(log, store, limits, Claims.NONE, Relay.NONE, Runnable::run);
     }
 
-    public BatchService(ReplicatedLog log, StoreService store, BatchLimits limits, Claims claims, Executor answers) {
+    // Justification: a record of the two parts of the leader would have no other use.
+    public BatchService(
+            ReplicatedLog log, StoreService store, BatchLimits limits, Claims claims, Relay relay, Executor answers) {
+        this.notices = new NoticeRequests(log, store, relay);
         this.polls = new CachePolls(log, store, answers);
+        this.answers = answers;
         this.claims = claims;
         this.log = log;
         this.store = store;
@@ -91,9 +97,29 @@ public final class BatchService {
     public CompletionStage<BatchResponse> execute(
             Caller caller, BatchRequest request, Deadline deadline, Optional<Fence> fence) {
         requireSize(request);
+        var relayed = relayed(caller, request, deadline);
+        if (relayed.isPresent()) {
+            return relayed.get().whenCompleteAsync((response, failure) -> {}, answers);
+        }
         return polls.arrived(caller, request.operations(), deadline)
                 .map(wait -> wait.thenCompose(ended -> carryOut(caller, request, deadline, Optional.empty())))
                 .orElseGet(() -> carryOut(caller, request, deadline, fence));
+    }
+
+    /** Like {@link #execute(Caller, BatchRequest, Deadline)}, for a caller whose dependent stages never block. */
+    public CompletionStage<BatchResponse> executeOnAnyThread(Caller caller, BatchRequest request, Deadline deadline) {
+        return relayed(caller, request, deadline).orElseGet(() -> execute(caller, request, deadline));
+    }
+
+    private Optional<CompletionStage<BatchResponse>> relayed(Caller caller, BatchRequest request, Deadline deadline) {
+        if (request.operations().size() != 1
+                || !(request.operations().get(0) instanceof BatchOperation.ToLeader only)) {
+            return Optional.empty();
+        }
+        return Optional.of(notices.execute(caller, only, deadline).thenApply(outcome -> {
+            var replies = List.of(Reply.first(outcome));
+            return new BatchResponse(store.stampMillis(), replies, stamp(request, replies));
+        }));
     }
 
     private CompletionStage<BatchResponse> carryOut(

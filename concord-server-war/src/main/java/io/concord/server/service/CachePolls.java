@@ -45,6 +45,9 @@ final class CachePolls {
         if (only instanceof BatchOperation.Changes changes) {
             return view.subscriptions().find(changes, caller).map(Subscriber::id);
         }
+        if (only instanceof BatchOperation.Listen listen) {
+            return view.subscriptions().find(listen, caller).map(Subscriber::id);
+        }
         long holder = only instanceof BatchOperation.AwaitRecalls await
                 ? await.holder()
                 : only instanceof BatchOperation.Write write && write.change() instanceof Hold hold

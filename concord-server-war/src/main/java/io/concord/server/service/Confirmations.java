@@ -43,10 +43,23 @@ public final class Confirmations {
     /** Records the confirmation in a request, if the subscriber is the caller's. */
     void confirm(Author caller, BatchOperation.Changes request) {
         if (log.localView().subscriptions().find(request, caller).isPresent()) {
-            var confirmation = new Confirmation(request.subscriber(), request.seen());
-            received(List.of(confirmation));
-            otherMembers.accept(confirmation);
+            share(new Confirmation(request.subscriber(), request.seen()));
         }
+    }
+
+    /** Most of these requests confirm only notices, which the other members need not know. */
+    void confirm(Author caller, BatchOperation.Listen request) {
+        if ((request.renews()
+                        || request.seen().stamp()
+                                > heardOf(request.subscriber()).stamp())
+                && log.localView().subscriptions().find(request, caller).isPresent()) {
+            share(new Confirmation(request.subscriber(), request.seen().stamp()));
+        }
+    }
+
+    private void share(Confirmation confirmation) {
+        received(List.of(confirmation));
+        otherMembers.accept(confirmation);
     }
 
     /** Records confirmations, which can be late or repeated. */

@@ -82,7 +82,7 @@ final class OperationPermissions implements DataOperation.Handler<List<Permissio
         return toDelayWriters(subscribe.namespaces());
     }
 
-    private static List<Permission> toDelayWriters(List<Namespace> namespaces) {
+    static List<Permission> toDelayWriters(List<Namespace> namespaces) {
         var permissions = new ArrayList<>(List.of(Permission.anything(Verb.WRITE)));
         for (var namespace : namespaces) {
             permissions.add(Permission.whole(Verb.READ, namespace));

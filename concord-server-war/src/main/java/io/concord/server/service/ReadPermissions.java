@@ -2,6 +2,7 @@ package io.concord.server.service;
 
 import io.concord.core.access.Permission;
 import io.concord.core.access.Verb;
+import io.concord.core.model.Namespace;
 import io.concord.core.protocol.batch.BatchOperation;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +32,17 @@ final class ReadPermissions implements BatchOperation.ReadHandler<List<Permissio
 
     @Override
     public List<Permission> changes(BatchOperation.Changes changes) {
+        return ofCaches(changes.namespaces());
+    }
+
+    @Override
+    public List<Permission> toLeader(BatchOperation.ToLeader request) {
+        return ofCaches(request.listen().namespaces());
+    }
+
+    static List<Permission> ofCaches(List<Namespace> namespaces) {
         var permissions = new ArrayList<>(List.of(Permission.anything(Verb.READ)));
-        changes.namespaces().forEach(namespace -> permissions.add(Permission.whole(Verb.READ, namespace)));
+        namespaces.forEach(namespace -> permissions.add(Permission.whole(Verb.READ, namespace)));
         return permissions;
     }
 

@@ -54,6 +54,9 @@ public interface ReplicatedLog {
         return 0;
     }
 
+    /** Throws {@link UnavailableException} if this node must not even serve the requests that need no log. */
+    default void requireServing() {}
+
     /** Adds a listener that is called after each change of {@link #localView}. The listener must be quick and must not block. */
     void onApplied(Runnable listener);
 

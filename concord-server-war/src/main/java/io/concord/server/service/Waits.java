@@ -7,15 +7,36 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Requests that each wait for a condition. They hold no thread. Thread-safe. */
-final class Waits {
+public final class Waits {
     private static final int WAITING_MAX = 2_000;
 
-    private record Waiting(BooleanSupplier condition, CompletableFuture<Boolean> ended) {
-        void check() {
+    private final class Waiting implements Executor {
+        final BooleanSupplier condition;
+        final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+        /** The thread that has found the condition, and answers the request itself. */
+        private volatile @Nullable Thread answering;
+
+        Waiting(BooleanSupplier condition) {
+            this.condition = condition;
+        }
+
+        void check(@Nullable Thread thread) {
             if (!ended.isDone() && condition.getAsBoolean()) {
+                answering = thread;
                 ended.complete(true);
+            }
+        }
+
+        @Override
+        public void execute(Runnable answer) {
+            if (Thread.currentThread().equals(answering)) {
+                answer.run();
+            } else {
+                answers.execute(answer);
             }
         }
     }
@@ -23,13 +44,13 @@ final class Waits {
     private final Set<Waiting> waiting = ConcurrentHashMap.newKeySet();
     private final Executor answers;
 
-    Waits(ReplicatedLog log, Executor answers) {
+    public Waits(ReplicatedLog log, Executor answers) {
         this.answers = answers;
-        log.onStopped(() -> waiting.forEach(one -> one.ended().complete(false)));
+        log.onStopped(() -> waiting.forEach(one -> one.ended.complete(false)));
     }
 
     /** Refuses a request if too many wait. */
-    void requireRoom(String awaited) {
+    public void requireRoom(String awaited) {
         if (waiting.size() >= WAITING_MAX) {
             throw UnavailableException.overloaded("this node has " + WAITING_MAX + " requests that wait for " + awaited
                     + ", its fixed limit; ask another one");
@@ -37,21 +58,26 @@ final class Waits {
     }
 
     /** Completes with true when the condition holds, or with false after the time, at the node's stop, or if too many wait. */
-    CompletionStage<Boolean> until(BooleanSupplier condition, long millis) {
+    public CompletionStage<Boolean> until(BooleanSupplier condition, long millis) {
         boolean holds = condition.getAsBoolean();
         if (holds || waiting.size() >= WAITING_MAX) {
             return CompletableFuture.completedFuture(holds);
         }
-        var one = new Waiting(condition, new CompletableFuture<>());
+        var one = new Waiting(condition);
         waiting.add(one);
-        one.check();
-        return one.ended()
+        one.check(null);
+        return one.ended
                 .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
-                .whenCompleteAsync((held, failure) -> waiting.remove(one), answers);
+                .whenCompleteAsync((held, failure) -> waiting.remove(one), one);
     }
 
     /** Tests all conditions again. */
-    void check() {
-        waiting.forEach(Waiting::check);
+    public void check() {
+        waiting.forEach(one -> one.check(null));
+    }
+
+    /** Like {@link #check}, but continues the requests on this thread. That saves a change of threads if none of them can block. */
+    public void checkHere() {
+        waiting.forEach(one -> one.check(Thread.currentThread()));
     }
 }

@@ -34,6 +34,10 @@ public final class CacheTransaction {
     public interface Changes {
         void beforeCommit();
 
+        default CompletionStage<?> announce() {
+            return DONE;
+        }
+
         CompletionStage<?> settle();
 
         /** Sends the last batch, and leaves the changes to the outer transaction, if there is one. */
@@ -221,6 +225,17 @@ public final class CacheTransaction {
             }
             runWaits();
         }
+    }
+
+    /**
+     * Tells the cluster the changes of {@link CachedResults#expectChange}, until the next {@link #settle} or the end. {@link
+     * #beforeCommit} does that, too.
+     *
+     * @return completes when the database may commit; never fails
+     */
+    public CompletionStage<?> announce() {
+        var own = changes;
+        return own == null ? DONE : own.announce();
     }
 
     /**

@@ -100,6 +100,15 @@ public interface CachedResults {
     /** Removes the entries with the policy's key prefix. Completes with whether there were any. */
     CompletionStage<Boolean> clear();
 
+    /**
+     * Notes a change of local values that will follow a commit, so that the death of this instance leaves no old value. The
+     * transaction of the call {@linkplain CacheTransaction#announce announces} it.
+     *
+     * @param key null for all keys
+     * @param isCertain if false, the values stay in use unless this instance dies
+     */
+    default void expectChange(@Nullable Object key, boolean isCertain) {}
+
     /** Completes when the writes under way have ended, so that {@link ConcordCaches#evictTag} finds their entries. */
     CompletionStage<?> beforeTagEviction();
 

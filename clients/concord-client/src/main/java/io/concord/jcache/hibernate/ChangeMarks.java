@@ -51,6 +51,10 @@ final class ChangeMarks {
      * @param marked decimal fingerprints, or {@link #ALL}
      */
     record Snapshot(TransactionStart sent, long answeredNanos, Set<String> marked) {
+        static Snapshot none(TransactionStart load) {
+            return new Snapshot(load, load.nanos(), Set.of());
+        }
+
         boolean isUsableFor(TransactionStart load) {
             return answeredNanos - load.nanos() < TRUST_NANOS && !marked.contains(ALL);
         }

@@ -85,7 +85,7 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
                         access.cache.nameProperties(entity.getEntityName(), List.of(entity.getPropertyNames()));
                     }
                 });
-                awaitEach(region -> region.requests.open().whenComplete((open, failure) -> {
+                awaitEach(region -> region.open().whenComplete((open, failure) -> {
                     if (failure != null) {
                         region.policy.notStored(failure);
                     }

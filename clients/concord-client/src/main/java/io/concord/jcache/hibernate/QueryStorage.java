@@ -34,10 +34,8 @@ final class QueryStorage extends RegionStorage {
         this.tables = tables;
         this.types = new ColumnTypes(region.policy::notStored);
         this.connection = region.requests.connection();
-        this.opened = region.requests
-                .open()
-                .handle((open, failure) -> connection.stamp())
-                .toCompletableFuture();
+        this.opened =
+                region.open().handle((open, failure) -> connection.stamp()).toCompletableFuture();
     }
 
     @Override
@@ -82,8 +80,7 @@ final class QueryStorage extends RegionStorage {
         }
         // Taken before the invalidations are read, because a resent eviction can arrive in between.
         boolean hasPendingEvictions = tables.hasPendingEvictions();
-        var changed =
-                tables.policy.await(changedSince(connection.clientStamp((Long) entry[2])), "reads from the database");
+        var changed = tables.policy.await(changedSince((Long) entry[2]), "reads from the database");
         if (changed == null || hasPendingEvictions || !entry[1].equals(connection.clusterId())) {
             return null;
         }
@@ -110,8 +107,11 @@ final class QueryStorage extends RegionStorage {
         return item == null ? null : region.copies.ofQuery(item);
     }
 
-    private CompletionStage<IntPredicate> changedSince(long stamp) {
-        var local = tables.local();
+    /** A shared result has a stamp of the log, which only the log can judge. Asking it ends the notices of the tables. */
+    private CompletionStage<IntPredicate> changedSince(long stored) {
+        boolean isShared = region.local() == null;
+        long stamp = isShared ? connection.clientStamp(stored) : stored;
+        var local = isShared ? null : tables.local();
         return local == null
                 ? tables.requests.changedSince(stamp)
                 : local.whenValid()
@@ -139,7 +139,7 @@ final class QueryStorage extends RegionStorage {
             Object[] entry = {
                 region.local() == null ? types.named(copy) : copy,
                 connection.clusterId(),
-                connection.clusterStamp(marks.stampFor(start)),
+                region.local() == null ? connection.clusterStamp(marks.stampFor(start)) : marks.stampFor(start),
                 Stream.concat(marks.marked().stream(), uncommitted).toArray(String[]::new)
             };
             region.store(key(key), entry, null, stampOfFill(start));

@@ -78,6 +78,25 @@ final class RegionCache {
         return results.isLocal() ? parts.local() : null;
     }
 
+    /** Completes when the region can store the loads of the transactions that begin from then on. */
+    CompletionStage<?> open() {
+        var local = local();
+        return local == null
+                ? requests.open()
+                : local.whenValid()
+                        .thenCompose(
+                                valid -> local() == null ? requests.open() : CompletableFuture.completedFuture(null));
+    }
+
+    /** Returns whether announcements take the place of marks. May wait for the cluster, and throws as the policy says. */
+    boolean isDirect(String consequence) {
+        var local = local();
+        if (local != null && !local.isLeased() && !policy.isOffline()) {
+            policy.await(local.whenRouted(), consequence);
+        }
+        return local != null && local.relay() != null;
+    }
+
     /** @throws UnsupportedKeyException if the key cannot have a shared entry */
     Key name(Object key) {
         return ((Scope.One) parts.shared().slot(key, requests::execute, null).scope()).name();
@@ -195,6 +214,21 @@ final class RegionCache {
     /** Returns the marks for a load, or null after a failure. A local cache asks the cluster only if the key has changed lately. */
     ChangeMarks.@Nullable Snapshot marksFor(int fingerprint, TransactionStart start) {
         var local = local();
+        try {
+            if (local != null && !local.isLeased()) {
+                local.whenRouted().toCompletableFuture().join();
+            }
+            return local != null && local.relay() != null
+                    ? ChangeMarks.Snapshot.none(start)
+                    : loggedMarksFor(local, fingerprint, start);
+        } catch (CompletionException e) {
+            activity.notStored(e);
+            policy.notStored(e);
+            return null;
+        }
+    }
+
+    private ChangeMarks.Snapshot loggedMarksFor(@Nullable LocalEntries local, int fingerprint, TransactionStart start) {
         var known = marks.latest();
         if (local != null
                 && known != null
@@ -207,13 +241,7 @@ final class RegionCache {
         if (local != null && !snapshot.isDone()) {
             local.whenValid();
         }
-        try {
-            return snapshot.join();
-        } catch (CompletionException e) {
-            activity.notStored(e);
-            policy.notStored(e);
-            return null;
-        }
+        return snapshot.join();
     }
 
     /** Stores a value that no mark concerns, unless its key has changed since the stamp. */
@@ -228,7 +256,7 @@ final class RegionCache {
                     value,
                     version,
                     start,
-                    CompletableFuture.completedFuture(new ChangeMarks.Snapshot(start, start.nanos(), Set.of())),
+                    CompletableFuture.completedFuture(ChangeMarks.Snapshot.none(start)),
                     cached -> true);
         }
     }
@@ -264,7 +292,18 @@ final class RegionCache {
         return Change.evicting(
                 parts.state(),
                 new Scope.One(name),
-                () -> requests.evict(name, 0).thenApply(Stamped::existed));
+                () -> evict(
+                                name,
+                                Put.ANY_TIME,
+                                false,
+                                () -> requests.evict(name, 0).thenApply(Stamped::stamp))
+                        .thenApply(stamp -> false));
+    }
+
+    private CompletionStage<Long> evict(
+            Key name, long since, boolean isStrict, Supplier<CompletionStage<Long>> throughLog) {
+        var local = local();
+        return local == null ? throughLog.get() : local.evictRow(name, since, isStrict, throughLog);
     }
 
     /**
@@ -277,16 +316,27 @@ final class RegionCache {
         var names = names(key);
         return names.stream()
                 .map(name -> name.equals(names.iterator().next())
-                        ? Change.putting(parts.state(), new Scope.One(name), new RowPut(requests, name, store), stamp)
+                        ? Change.putting(
+                                parts.state(),
+                                new Scope.One(name),
+                                new RowPut(this, name, stamp != Put.ANY_TIME, store),
+                                stamp)
                         : eviction(name))
                 .toList();
     }
 
-    private record RowPut(RowRequests requests, Key name, LongConsumer value) implements Put {
+    /** @param isStrict whether a conflict concerns more than this value */
+    private record RowPut(RegionCache region, Key name, boolean isStrict, LongConsumer value) implements Put {
         @Override
         public CompletionStage<Long> evict(long since) {
-            return requests.evict(name, Math.max(0, since))
-                    .thenApply(evicted -> evicted.unchanged() || since == ANY_TIME ? evicted.stamp() : CHANGED);
+            return region.evict(
+                    name,
+                    since,
+                    isStrict,
+                    () -> region.requests
+                            .evict(name, Math.max(0, since))
+                            .thenApply(
+                                    evicted -> evicted.unchanged() || since == ANY_TIME ? evicted.stamp() : CHANGED));
         }
 
         @Override
@@ -296,14 +346,23 @@ final class RegionCache {
         }
     }
 
+    /** Only earlier clients read a timestamp, and a direct cache has none of those. */
     List<Change> timestamps(Object table, long timestamp) {
         return names(table).stream()
-                .map(name -> note(name, () -> requests.put(name, timestamp, Expiry.never())))
+                .map(name -> Change.noting(
+                        parts.state(),
+                        new Scope.One(name),
+                        () -> evict(
+                                name,
+                                Put.ANY_TIME,
+                                false,
+                                () -> requests.put(name, timestamp, Expiry.never())
+                                        .thenApply(Stamped::stamp))))
                 .toList();
     }
 
-    Change note(Key name, Supplier<CompletionStage<?>> write) {
-        return Change.noting(parts.state(), new Scope.One(name), write);
+    Change mark(Key name, Supplier<CompletionStage<?>> write) {
+        return Change.marking(parts.state(), new Scope.One(name), write);
     }
 
     /** Adds changes to a set. In an outage, they are only remembered as evictions. Completes when they were first sent. */

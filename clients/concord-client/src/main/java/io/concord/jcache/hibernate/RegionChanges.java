@@ -20,6 +20,7 @@ final class RegionChanges {
     private final Map<Object, RowChange> rows = new LinkedHashMap<>();
     private final long manualEvictions;
     private @Nullable Key mark;
+    private boolean isSent;
     private volatile boolean isCommitted;
 
     RegionChanges(RegionCache region) {
@@ -59,18 +60,28 @@ final class RegionChanges {
         return Objects.requireNonNull(rows.get(key));
     }
 
-    /** Adds the rows that others can have seen, and their mark. Completes when they were sent. */
+    /** Adds the rows that others can have seen, and their mark unless they are announced. Completes when they were sent. */
     CompletableFuture<?> beforeCommit(ChangeSet set) {
         var old = keys().filter(key -> hasAll() || !row(key).isInsert).toList();
         var changes = new ArrayList<Change>();
-        if (old.isEmpty() || region.policy.isOffline() || mark != null) {
+        boolean isDirect = !old.isEmpty() && region.isDirect(RegionPolicy.NOT_EVICTED);
+        if (old.isEmpty() || region.policy.isOffline() || isSent) {
             return CompletableFuture.completedFuture(false);
         }
+        isSent = true;
         for (var key : old) {
             // The database holds the lock of the row by now, so an earlier change does not outdate its value.
             long stamp = row(key).clearedOnConflict.isEmpty() ? Put.ANY_TIME : row(key).stamp;
             changes.addAll(changesOf(key, stamp, SimpleTimestamper.timeOut()));
         }
+        if (!isDirect) {
+            changes.add(markOf(old));
+        }
+        changes.forEach(set::add);
+        return Change.sent(changes);
+    }
+
+    private Change markOf(List<Object> old) {
         var name = region.marks.takeName();
         mark = name;
         var marked = hasAll()
@@ -79,9 +90,7 @@ final class RegionChanges {
                         .flatMap(key -> region.names(key).stream())
                         .map(each -> Integer.toString(each.fingerprint()))
                         .toList();
-        changes.add(region.note(name, () -> region.marks.set(name, marked)));
-        changes.forEach(set::add);
-        return Change.sent(changes);
+        return region.mark(name, () -> region.marks.set(name, marked));
     }
 
     /** Adds the other rows, and the removal of the mark. That is needed after a failure, too: a commit that throws may have happened. */
@@ -95,12 +104,14 @@ final class RegionChanges {
             }
         });
         var name = mark;
-        if (name == null) {
-            region.add(set, changes);
-        } else {
+        if (isSent) {
             // Even in an outage, because these replace the notes of the first batch.
             changes.forEach(set::add);
-            set.add(region.note(name, () -> region.requests.delete(name)));
+        } else {
+            region.add(set, changes);
+        }
+        if (name != null) {
+            set.add(region.mark(name, () -> region.requests.delete(name)));
         }
     }
 

@@ -3,23 +3,25 @@ package io.concord.jcache.local;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
-import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.management.CacheActivity;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongUnaryOperator;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The values of one cache in this instance, with the invalidations and the lease that make them valid. Stamps are those of {@link
- * io.concord.transport.StoreConnection#stamp}, unless they are called raw. Thread-safe; the {@link Subscriber} calls under its lock.
+ * io.concord.transport.StoreConnection#stamp}. Thread-safe; the {@link Subscriber} invalidates under its lock.
  */
 public final class LocalCache implements NearCacheStatistics {
     /** The fingerprint that every change in the cache invalidates, except those of {@link #expectChange}. */
@@ -28,35 +30,38 @@ public final class LocalCache implements NearCacheStatistics {
     /** The fingerprint that all tagged values share. */
     static final int ANY_TAG = 1;
 
-    private static final int BUCKETS = 2_048;
+    private static final System.Logger LOG = System.getLogger(Subscription.class.getName());
     private static final int EXPIRIES_PER_TICK_MAX = 4_096;
     private static final int OWN_CHANGES_MAX = 1_024;
-    private static final long NO_LEASE = Long.MIN_VALUE;
 
     final LongAdder hits = new LongAdder();
     final LongAdder staleHits = new LongAdder();
+    final ChangedKeys changed = new ChangedKeys();
+    final CacheCursor cursor = new CacheCursor();
+
+    /** Null while the cache is not subscribed. */
+    volatile @Nullable Lease lease;
+
     private final Namespace namespace;
     private final LocalMap values;
     private final boolean refusesOvertaken;
 
-    /** The newest invalidation of the fingerprints in each bucket. A collision only refuses a load that was right. */
-    private final AtomicLongArray invalidated = new AtomicLongArray(BUCKETS);
+    /** No load with a lower stamp is stored. All caches of a manager share it. */
+    private final AtomicLong oldestLoad;
 
     private final Map<String, KeyVersions> versionsByPrefix = new ConcurrentHashMap<>();
 
     /** The hash codes of the inexact keys that this instance is changing, by the fingerprints of their names. */
     private final Map<Integer, Integer> ownChanges = new ConcurrentHashMap<>();
 
-    private volatile long allInvalidated;
-    private volatile long stamp;
-    private volatile long rawSeen;
-    private volatile long leaseEndNanos = NO_LEASE;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private volatile boolean used;
     private long usedNanos;
 
-    LocalCache(Namespace namespace, long entriesMax, Set<SubscriberSafeguard> safeguards) {
+    LocalCache(Namespace namespace, long entriesMax, AtomicLong oldestLoad, Set<SubscriberSafeguard> safeguards) {
         this.namespace = namespace;
         this.values = new LocalMap(entriesMax);
+        this.oldestLoad = oldestLoad;
         this.refusesOvertaken = safeguards.contains(SubscriberSafeguard.REFUSE_OVERTAKEN_LOAD);
     }
 
@@ -82,8 +87,14 @@ public final class LocalCache implements NearCacheStatistics {
         if (!used) {
             used = true;
         }
-        long end = leaseEndNanos;
-        return end != NO_LEASE && nowNanos - end < 0;
+        var shared = lease;
+        return shared != null && shared.isValid(nowNanos);
+    }
+
+    /** Returns the stamp for a load that begins now. The connection's stamp can be ahead of the values that the load reads. */
+    long stamp() {
+        var shared = lease;
+        return shared == null ? cursor.stamp : shared.stamp;
     }
 
     LocalMap.@Nullable Entry find(Object key, long nowNanos) {
@@ -100,28 +111,26 @@ public final class LocalCache implements NearCacheStatistics {
                 entry,
                 nowNanos,
                 existing -> (existing == null || (replacing && existing.stamp() <= entry.stamp()))
-                        && (isValid(entry) || !refusesOvertaken));
+                        && (!refuses(entry.fingerprints(), entry.stamp()) || !refusesOvertaken));
     }
 
-    private boolean isValid(LocalMap.Entry entry) {
-        long newest = allInvalidated;
-        for (int fingerprint : entry.fingerprints()) {
-            newest = Math.max(newest, invalidated.get(bucket(fingerprint)));
+    /** Returns whether a load with this stamp may be old. */
+    boolean refuses(int[] fingerprints, long stamp) {
+        return stamp < oldestLoad.get() || isChangedSince(fingerprints, stamp);
+    }
+
+    boolean isChangedSince(int[] fingerprints, long stamp) {
+        for (int fingerprint : fingerprints) {
+            if (changed.isChangedSince(fingerprint, stamp)) {
+                return true;
+            }
         }
-        return newest <= entry.stamp();
-    }
-
-    boolean isInvalidatedSince(int fingerprint, long since) {
-        return Math.max(allInvalidated, invalidated.get(bucket(fingerprint))) > since;
+        return false;
     }
 
     /** Returns whether a change of this key refuses only the loads that every change refuses. */
     public static boolean causesNoCollision(Key key) {
-        return bucket(key.fingerprint()) == ANY_KEY;
-    }
-
-    private static int bucket(int fingerprint) {
-        return fingerprint & (BUCKETS - 1);
+        return ChangedKeys.bucket(key.fingerprint()) == ANY_KEY;
     }
 
     void drop(int fingerprint) {
@@ -132,105 +141,104 @@ public final class LocalCache implements NearCacheStatistics {
         values.invalidateAll(Long.MAX_VALUE);
     }
 
-    /** Returns the raw stamp up to which all invalidations are applied. */
-    long seen() {
-        return rawSeen;
+    /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
+    void invalidate(int fingerprint, long stamp) {
+        changed.record(fingerprint, stamp);
+        values.invalidate(fingerprint, stamp);
     }
 
-    /** Call this after all caches have applied an answer, because a load can read their values. */
-    void advanceStamp(LongUnaryOperator convert) {
-        stamp = Math.max(stamp, convert.applyAsLong(rawSeen));
+    void invalidateAll(long stamp) {
+        changed.recordAll(stamp);
+        values.invalidateAll(stamp);
     }
 
-    /** Returns the stamp for a load that begins now. The connection's stamp can be ahead of the values that the load reads. */
-    long stamp() {
-        return stamp;
+    /** Applies invalidations whose stamps are converted already. Each name also concerns the keys that may be equal to its key. */
+    void invalidate(Invalidated names) {
+        if (names.all() != 0) {
+            invalidateAll(names.all());
+        }
+        long ofAnyKey = 0;
+        for (var slot : names.slots()) {
+            if (invalidateName(slot.fingerprint(), slot.stamp())) {
+                ofAnyKey = Math.max(ofAnyKey, slot.stamp());
+            }
+        }
+        if (ofAnyKey != 0) {
+            invalidate(ANY_KEY, ofAnyKey);
+        }
+        if (names.all() != 0) {
+            ownChanges.clear();
+        }
+    }
+
+    /** Returns whether the name may stand for any inexact key. */
+    private boolean invalidateName(int name, long stamp) {
+        invalidate(name, stamp);
+        var hash = ownChanges.remove(name);
+        if (hash != null) {
+            invalidate(hash, stamp);
+        }
+        boolean isVersion = false;
+        for (var versions : versionsByPrefix.values()) {
+            isVersion |= versions.isVersion(name);
+            if (versions.isForeign(name)) {
+                invalidate(versions.fingerprint(), stamp);
+            }
+        }
+        return hash == null && !isVersion;
     }
 
     /**
-     * Applies the answer to a request that began at {@link #seen} or before.
+     * Returns the fingerprints that an announcement of these names concerns.
      *
-     * @param own the part of the answer for this cache
-     * @param convert converts a raw stamp
+     * @param names empty for all keys
      */
-    void apply(BatchOutcome.Changed answer, Invalidated own, LongUnaryOperator convert) {
-        if (answer.stamp() <= rawSeen || own.isClosed()) {
-            return;
-        }
-        long all = answer.active() && leaseEndNanos != NO_LEASE ? own.all() : Math.max(own.all(), maxAgeStamp(own));
-        if (all > rawSeen) {
-            allInvalidated = convert.applyAsLong(all);
-            values.invalidateAll(allInvalidated);
-        }
-        values.limitAge(TimeUnit.MILLISECONDS.toNanos(own.maxAgeMillis()));
-        long newest = 0;
-        for (var slot : own.slots()) {
-            if (slot.stamp() > rawSeen && applySlot(slot, convert)) {
-                newest = Math.max(newest, slot.stamp());
+    Set<Long> announced(Collection<Integer> names) {
+        var keys = new HashSet<>(List.of(names.isEmpty() ? ChangedKeys.ALL : ANY_KEY));
+        for (int name : names) {
+            keys.add((long) name);
+            for (var versions : versionsByPrefix.values()) {
+                if (versions.isForeign(name)) {
+                    keys.add((long) versions.fingerprint());
+                }
             }
         }
-        invalidate(ANY_KEY, newest, convert);
-        if (all > rawSeen) {
-            ownChanges.clear();
-        }
-        applyTags(answer.tags(), convert);
-        rawSeen = answer.stamp();
+        return keys;
     }
 
-    /** Returns whether the slot may stand for any inexact key. */
-    private boolean applySlot(Invalidated.Slot slot, LongUnaryOperator convert) {
-        invalidate(slot.fingerprint(), slot.stamp(), convert);
-        var hash = ownChanges.remove(slot.fingerprint());
-        if (hash != null) {
-            invalidate(hash, slot.stamp(), convert);
-        }
-        boolean isNotice = false;
-        for (var versions : versionsByPrefix.values()) {
-            isNotice |= versions.isNotice(slot.fingerprint());
-            if (versions.isForeign(slot.fingerprint())) {
-                invalidate(versions.fingerprint(), slot.stamp(), convert);
+    /** Replaces the announcements of other instances. A new one invalidates its keys. */
+    void setAnnounced(Set<Long> keys, LongSupplier stamp) {
+        var before = changed.foreign();
+        changed.setForeign(keys);
+        for (long key : keys) {
+            if (!before.contains(key)) {
+                invalidateAnnounced(key, stamp);
             }
         }
-        return hash == null && !isNotice;
     }
 
-    /** A client without a subscription may have missed a maximum age that is lifted by now. So its older values must go. */
-    private static long maxAgeStamp(Invalidated own) {
-        return own.slots().stream()
-                .filter(slot -> slot.fingerprint() == Invalidated.MAX_AGE_SET)
-                .mapToLong(Invalidated.Slot::stamp)
-                .max()
-                .orElse(0);
+    /** Ends the announcements of an earlier leader. */
+    void endAnnounced(LongSupplier stamp) {
+        changed.foreign().forEach(key -> invalidateAnnounced(key, stamp));
+        changed.setForeign(Set.of());
     }
 
-    /** Applies evictions of tags in all caches. They can be from the answer for another cache, whose loads read this one. */
-    void applyTags(Invalidated tags, LongUnaryOperator convert) {
-        invalidate(ANY_TAG, tags.all(), convert);
-        tags.slots().forEach(slot -> invalidate(slot.fingerprint(), slot.stamp(), convert));
-    }
-
-    /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
-    private void invalidate(int fingerprint, long rawStamp, LongUnaryOperator convert) {
-        if (rawStamp > rawSeen) {
-            long at = convert.applyAsLong(rawStamp);
-            invalidated.accumulateAndGet(bucket(fingerprint), at, Math::max);
-            values.invalidate(fingerprint, at);
+    private void invalidateAnnounced(long key, LongSupplier stamp) {
+        if (key == ChangedKeys.ALL) {
+            invalidateAll(stamp.getAsLong());
+        } else {
+            invalidate((int) key, stamp.getAsLong());
         }
     }
 
-    void leaseUntil(long endNanos) {
-        leaseEndNanos = endNanos;
+    void warnOnce(String fact, String reason) {
+        if (logged.add(fact)) {
+            LOG.log(System.Logger.Level.WARNING, "cache '" + namespace + "' " + fact + ": " + reason);
+        }
     }
 
-    void dropLease() {
-        leaseEndNanos = NO_LEASE;
-    }
-
-    /** The first answer of the new cluster invalidates the loads that are still under way. */
-    void forgetCluster() {
-        dropLease();
-        rawSeen = 0;
-        dropAll();
+    void limitAge(long millis) {
+        values.limitAge(TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     /** Frees expired values. Returns whether the application has used the cache since the last call. */

@@ -3,16 +3,19 @@ package io.concord.jcache.local;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.jcache.management.CacheStatistics;
 import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.ResultEntries;
+import io.concord.jcache.result.Relay;
 import io.concord.jcache.result.ResultState;
 import io.concord.jcache.result.ResultStore;
 import io.concord.jcache.result.Scope;
 import io.concord.jcache.setup.CacheSetup;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,13 +24,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local values of a cache as {@link ResultState} uses them. Evictions are those of the shared cache: the cluster reports them
- * to all instances, also to this one.
+ * The local values of a cache as {@link ResultState} uses them. Evictions are notices while the cache is direct. Otherwise they are
+ * those of the shared cache, which the cluster reports to all instances.
  */
 public final class LocalEntries implements ResultStore {
     final ResultEntries shared;
@@ -71,6 +75,11 @@ public final class LocalEntries implements ResultStore {
         return isLeased() ? CompletableFuture.completedFuture(true) : subscription.validate();
     }
 
+    /** Like {@link #whenValid}, for a call that only reads its key. */
+    CompletionStage<Boolean> whenReadable() {
+        return subscription.admitsFirstCall() ? CompletableFuture.completedFuture(true) : whenValid();
+    }
+
     /**
      * Answers a read without a lock or a future, and counts a hit.
      *
@@ -108,9 +117,9 @@ public final class LocalEntries implements ResultStore {
         shared.requireOpen();
         var named = keys.name(shared.stored(Objects.requireNonNull(key, "key")));
         if (named.ambiguity() != null) {
-            subscription.warnOnce("drops the values of some keys at each eviction of any key", named.ambiguity());
+            cache.warnOnce("drops the values of some keys at each eviction of any key", named.ambiguity());
         }
-        versions.noticesOf(named);
+        versions.keysOf(named);
         return new LocalSlot(this, state, key, named, caller);
     }
 
@@ -122,7 +131,7 @@ public final class LocalEntries implements ResultStore {
 
     /** Considers the invalidations that are applied. May say yes for an unchanged key. */
     public boolean isInvalidatedSince(int fingerprint, long stamp) {
-        return cache.isInvalidatedSince(fingerprint, stamp);
+        return cache.changed.isChangedSince(fingerprint, stamp);
     }
 
     public boolean isEmpty() {
@@ -203,33 +212,93 @@ public final class LocalEntries implements ResultStore {
         }
     }
 
-    <T> CompletionStage<T> change(LocalKeys.Named key, Supplier<CompletionStage<T>> write) {
-        return change(key, false, stamp -> {}, write);
+    /** Returns the fingerprints that an eviction invalidates in all instances; none for all keys. */
+    List<Integer> namesOf(Scope scope) {
+        if (!(scope instanceof Scope.One one)) {
+            return List.of();
+        }
+        var key = one.local();
+        var names = new ArrayList<>(List.of(one.name().fingerprint()));
+        if (key != null) {
+            versions.keysOf(key).forEach(version -> names.add(version.fingerprint()));
+        }
+        return names;
+    }
+
+    /** See {@link Subscription#evict}. */
+    <T> CompletionStage<T> evict(
+            Scope scope, OwnChange.Check check, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
+        var key = scope instanceof Scope.One one ? one.local() : null;
+        if (key != null && !key.isExact() && key.isIdentified()) {
+            cache.expectChange(key.name(), key.hash());
+        }
+        return subscription.evict(new OwnChange(cache, namesOf(scope), check), noticed, throughLog);
     }
 
     /**
-     * Starts a write that invalidates the key's name, in one request with the key's notices.
+     * Evicts the name of a row, and completes as {@link Put#evict} does.
      *
-     * @param noticed gets the stamp of each notice
+     * @param throughLog does that unless the cache is direct
      */
-    <T> CompletionStage<T> change(
-            LocalKeys.Named key, boolean noticesFirst, Consumer<Long> noticed, Supplier<CompletionStage<T>> write) {
-        var notices = versions.noticesOf(key);
-        if (notices.isEmpty()) {
-            return write.get();
-        }
-        if (!key.isExact() && key.isIdentified()) {
-            cache.expectChange(key.name(), key.hash());
-        }
-        return connection.together(() -> noticesFirst
-                ? send(notices, noticed).thenCombine(write.get(), (sent, result) -> result)
-                : write.get().thenCombine(send(notices, noticed), (result, sent) -> result));
+    public CompletionStage<Long> evictRow(
+            Key name, long since, boolean isStrict, Supplier<CompletionStage<Long>> throughLog) {
+        shared.requireOpen();
+        var check = new OwnChange.Check(new int[] {name.fingerprint()}, since, isStrict);
+        return evict(new Scope.One(name), check, stamp -> stamp, throughLog);
     }
 
-    private CompletionStage<?> send(List<Key> notices, Consumer<Long> noticed) {
-        return CompletableFuture.allOf(notices.stream()
-                .map(notice -> subscription.notice(notice).thenAccept(noticed).toCompletableFuture())
+    /** Evicts for the application, and counts that. Completes with whether there was a shared entry. */
+    CompletionStage<Boolean> remove(Scope scope, Supplier<CompletionStage<Boolean>> throughLog) {
+        LongFunction<Boolean> counted = stamp -> {
+            shared.activity().add(scope instanceof Scope.One ? Count.REMOVED : Count.CLEARS, 1);
+            return false;
+        };
+        return evict(scope, OwnChange.Check.NONE, counted, throughLog);
+    }
+
+    <T> CompletionStage<T> withVersions(LocalKeys.Named key, Supplier<CompletionStage<T>> write) {
+        return withVersions(key, false, stamp -> {}, write);
+    }
+
+    /**
+     * Starts a write of the log that invalidates the key's name, in one request with its version keys.
+     *
+     * @param stamps gets the stamp of each version key
+     */
+    <T> CompletionStage<T> withVersions(
+            LocalKeys.Named key, boolean versionsFirst, Consumer<Long> stamps, Supplier<CompletionStage<T>> write) {
+        var names = versions.keysOf(key);
+        if (names.isEmpty()) {
+            return write.get();
+        }
+        return connection.together(() -> versionsFirst
+                ? send(names, stamps).thenCombine(write.get(), (sent, result) -> result)
+                : write.get().thenCombine(send(names, stamps), (result, sent) -> result));
+    }
+
+    private CompletionStage<?> send(List<Key> versionKeys, Consumer<Long> stamps) {
+        return CompletableFuture.allOf(versionKeys.stream()
+                .map(name ->
+                        subscription.invalidateVersion(name).thenAccept(stamps).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Lets a recovery from an outage wait for the changes that this state orders. */
+    public void deliverFrom(ResultState state) {
+        subscription.all.deliverFrom(state, cache);
+    }
+
+    @Override
+    public @Nullable Relay relay() {
+        return subscription.isDirect() ? subscription.all.notifier : null;
+    }
+
+    @Override
+    public CompletionStage<?> whenRouted() {
+        var routed = subscription.whenRouted().toCompletableFuture();
+        return routed.isDone() && subscription.isDirect()
+                ? routed
+                : routed.thenCompose(known -> whenOpen().thenApply(open -> true));
     }
 
     @Override
@@ -239,7 +308,7 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public long stamp() {
-        return isLocal() ? Math.min(cache.stamp(), subscription.applied()) : shared.stamp();
+        return isLocal() ? Math.min(cache.stamp(), subscription.all.applied()) : shared.stamp();
     }
 
     @Override
@@ -254,7 +323,7 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public CompletionStage<?> whenOpen() {
-        return shared.whenOpen();
+        return subscription.isLogged() ? shared.whenOpen() : CompletableFuture.completedFuture(true);
     }
 
     @Override
@@ -299,14 +368,18 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public CompletionStage<Boolean> clear() {
-        return shared.clear();
+        shared.requireOpen();
+        return remove(Scope.ALL, shared::clear);
     }
 
     @Override
     public CompletionStage<?> discard(Scope scope) {
+        if (scope instanceof Scope.Tagged) {
+            return shared.discard(scope);
+        }
+        shared.requireOpen();
         var key = scope instanceof Scope.One one ? one.local() : null;
-        return key == null
-                ? shared.discard(scope)
-                : change(key, () -> shared.discard(scope).thenApply(done -> true));
+        Supplier<CompletionStage<Boolean>> write = () -> shared.discard(scope).thenApply(done -> true);
+        return evict(scope, OwnChange.Check.NONE, stamp -> true, key == null ? write : () -> withVersions(key, write));
     }
 }

@@ -11,7 +11,6 @@ import io.concord.jcache.result.ResultStore.LoadOwner;
 import io.concord.jcache.result.ResultStore.ReadResult;
 import io.concord.jcache.result.ResultStore.Slot;
 import io.concord.jcache.result.Scope;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +47,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     @Override
     public CompletionStage<ReadResult> read() {
-        return entries.whenValid()
+        return entries.whenReadable()
                 .thenCompose(valid -> entries.isLocal()
                         ? CompletableFuture.completedFuture(
                                 valid
@@ -73,8 +72,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     }
 
     private boolean isInvalidatedSince(long stamp, Tags tags) {
-        return Arrays.stream(entries.fingerprints(named, tags))
-                .anyMatch(fingerprint -> entries.cache.isInvalidatedSince(fingerprint, stamp));
+        return entries.cache.refuses(entries.fingerprints(named, tags), stamp);
     }
 
     @Override
@@ -108,7 +106,8 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         }
         var all = tags.isEmpty() ? Tags.NONE : Tags.of(tags);
         return replacing
-                ? evict(all, stamp, new Notices()).thenApply(evicted -> new FillResult(keep(value, all, evicted), null))
+                ? evict(all, stamp, new VersionStamps())
+                        .thenApply(evicted -> new FillResult(keep(value, all, evicted), null))
                 : CompletableFuture.completedFuture(
                         new FillResult(entries.keep(named, value, all, stamp, false), null));
     }
@@ -118,7 +117,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     public CompletionStage<?> put(Object value, Set<String> tags) {
         var all = Tags.of(tags);
         long changes = entries.changes.get();
-        return evict(all, Held.ANY_TIME, new Notices())
+        return evict(all, Held.ANY_TIME, new VersionStamps())
                 .<Object>thenApply(stamp -> keep(value, all, stamp))
                 .exceptionallyCompose(failure -> {
                     if (entries.isLocal()) {
@@ -133,7 +132,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     @Override
     public Held hold(Object value, Set<String> tags) {
         var all = Tags.of(tags);
-        var own = new Notices();
+        var own = new VersionStamps();
         return new Held() {
             @Override
             public Set<String> tags() {
@@ -166,8 +165,8 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         };
     }
 
-    /** The stamps of the notices that one put has sent. */
-    private static final class Notices {
+    /** The stamps of the version keys that one put has sent. */
+    private static final class VersionStamps {
         final Set<Long> stamps = ConcurrentHashMap.newKeySet();
 
         boolean areAllBetween(long from, long to) {
@@ -176,9 +175,14 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     }
 
     /** See {@link Held#evict}. */
-    private CompletionStage<Long> evict(Tags tags, long since, Notices own) {
+    private CompletionStage<Long> evict(Tags tags, long since, VersionStamps own) {
+        var check = new OwnChange.Check(entries.fingerprints(named, tags), since, false);
+        return entries.evict(scope(), check, stamp -> stamp, () -> evictThroughLog(tags, since, own));
+    }
+
+    private CompletionStage<Long> evictThroughLog(Tags tags, long since, VersionStamps own) {
         boolean isChecked = since != Held.ANY_TIME;
-        return entries.change(
+        return entries.withVersions(
                         named,
                         !isChecked,
                         own.stamps::add,
@@ -196,7 +200,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         return !named.isExact()
                 || (named.version() != 0
                         && (entries.cache.stamp() < to
-                                || entries.cache.isInvalidatedSince(entries.versions.fingerprint(), from)));
+                                || entries.isInvalidatedSince(entries.versions.fingerprint(), from)));
     }
 
     /** Stores a loaded value instead of an older one, unless the key was invalidated after the stamp. */
@@ -210,7 +214,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     /** Stores the value unless this instance has one. Only after {@link LocalEntries#whenValid}. */
     public FillResult create(Object value, Set<String> tags) {
-        entries.subscription.warnOnce(
+        entries.cache.warnOnce(
                 "has local values, so putIfAbsent is atomic only within each instance",
                 "use values=shared if instances must agree");
         boolean stored = entries.keep(named, value, Tags.of(tags), entries.stamp(), false);
@@ -219,6 +223,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     @Override
     public CompletionStage<Boolean> remove() {
-        return entries.change(named, entries.shared.slot(key, named.name(), caller, null)::remove);
+        var shared = entries.shared.slot(key, named.name(), caller, null);
+        return entries.remove(scope(), () -> entries.withVersions(named, shared::remove));
     }
 }

@@ -1,249 +1,180 @@
 package io.concord.jcache.local;
 
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Subscribe;
-import io.concord.core.protocol.batch.BatchOutcome.Changed;
-import io.concord.jcache.api.RefusedException;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.jcache.local.SubscriberState.Sent;
 import io.concord.jcache.near.Alarm;
-import io.concord.jcache.operation.Stamps;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
-import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the invalidations for the local caches of one connection. Gives a {@link SubscriberState} the time and the cluster's
- * answers, and sends its requests. It sends nothing until a cache asks. Thread-safe.
+ * answers, and sends its requests. Its lock guards that state and the {@link NewsReader}. Thread-safe.
  */
-public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
-    private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
-
-    private final StoreConnection connection;
+final class Subscriber {
+    final StoreConnection connection;
+    final NewsReader reader;
     private final Set<SubscriberSafeguard> safeguards;
-    private final Stamps stamps;
-    private final Set<LocalCache> refused = ConcurrentHashMap.newKeySet();
-    private volatile long applied = Long.MAX_VALUE;
-
-    // Guarded by this.
     private final Alarm alarm;
-    private final Set<LocalCache> open = new LinkedHashSet<>();
-    private CompletableFuture<Boolean> subscribing = DONE;
-    private CompletableFuture<?> left = DONE;
-    private CompletableFuture<?> applying = DONE;
+    private final Runnable afterStep;
+    private CompletableFuture<?> left = CompletableFuture.completedFuture(true);
 
-    /** Each cluster has its own, so that a late answer of another cluster is recognized. */
+    /** Each cluster and protocol has its own, so that a late answer of another one is recognized. */
     private volatile SubscriberState state;
 
-    public Subscriber(StoreConnection connection, Timer timer) {
-        this(connection, timer, EnumSet.allOf(SubscriberSafeguard.class));
-    }
+    // Copies for threads without the lock.
+    private volatile @Nullable Lease lease;
+    private volatile long term;
+    private volatile long recovery;
 
-    Subscriber(StoreConnection connection, Timer timer, Set<SubscriberSafeguard> safeguards) {
+    /** @param afterStep runs without the lock, whenever the stamp, the term or the recovery may have changed */
+    Subscriber(StoreConnection connection, Timer timer, Set<SubscriberSafeguard> safeguards, Runnable afterStep) {
         this.connection = connection;
         this.safeguards = safeguards;
-        this.stamps = new Stamps(connection, this);
+        this.afterStep = afterStep;
+        this.reader = new NewsReader(connection, safeguards);
         this.alarm = new Alarm(timer, () -> step(now -> {}));
-        this.state = newState();
-        connection.onNewCluster(() -> step(now -> {
-            state = newState();
-            open.forEach(LocalCache::forgetCluster);
-        }));
+        this.state = newState(true);
     }
 
-    private SubscriberState newState() {
-        return new SubscriberState(
-                connection.newClientName(), safeguards, connection::clientStamp, connection.nanoTime());
+    private SubscriberState newState(boolean isRelayed) {
+        return new SubscriberState(connection.newClientName(), isRelayed, reader, safeguards, connection.nanoTime());
     }
 
-    StoreConnection connection() {
-        return connection;
+    SubscriberState state() {
+        return state;
     }
 
-    public Stamps stamps() {
-        return stamps;
-    }
-
-    @Override
-    public long applied() {
-        return applied;
-    }
-
-    /** Callers share a request that is under way. If it was too early for one, the cache only refuses its load. */
-    @Override
-    public CompletionStage<?> applyAll() {
-        var ended = new CompletableFuture<Boolean>();
-        List<LocalCache> covered;
-        synchronized (this) {
-            covered = state.caches();
-            if (covered.isEmpty() || !applying.isDone()) {
-                return applying;
-            }
-            applying = ended;
-        }
-        validate(covered).whenComplete((valid, failure) -> ended.complete(true));
-        return ended;
-    }
-
-    /** Returns a test of whether the cluster is still the present one. */
-    BooleanSupplier sameCluster() {
-        var present = state;
-        return () -> present == state;
-    }
-
-    synchronized LocalCache open(Namespace namespace, long entriesMax) {
-        var cache = new LocalCache(namespace, entriesMax, safeguards);
-        open.add(cache);
-        return cache;
-    }
-
-    /** Applies all invalidations up to now. Completes with false if the cache must be opened in the cluster first. */
-    CompletionStage<Boolean> validate(LocalCache cache) {
-        return validate(List.of(cache));
-    }
-
-    private CompletionStage<Boolean> validate(List<LocalCache> caches) {
-        BooleanSupplier sameCluster;
-        Sent sent;
-        synchronized (this) {
-            sameCluster = sameCluster();
-            sent = state.validation(caches, connection.nanoTime());
-        }
-        return connection.read(sent.request()).thenApply(reply -> {
-            var answer = (Changed) reply.outcome();
-            step(now -> {
-                if (sameCluster.getAsBoolean()) {
-                    state.apply(sent, answer);
+    /** Drops all values, and begins anew. Does nothing if another state has replaced the given one. */
+    void restart(SubscriberState given, boolean isRelayed, boolean isSameCluster) {
+        step(now -> {
+            if (given == state) {
+                given.leave();
+                state = newState(isRelayed);
+                if (isSameCluster) {
+                    state.takeFarewells(given);
                 }
-            });
-            return sameCluster.getAsBoolean() && !answer.caches().get(0).isClosed();
+                reader.reset();
+            }
         });
     }
 
-    synchronized boolean covers(LocalCache cache) {
-        return state.covers(cache);
+    /** Returns the stamp that all subscribed caches have applied; {@link Long#MAX_VALUE} if there are none. */
+    long applied() {
+        var shared = lease;
+        return shared == null ? Long.MAX_VALUE : shared.stamp;
     }
 
-    /** Returns whether a cache is left out, because the cluster accepts no more. */
-    synchronized boolean hasNoRoomFor(LocalCache cache) {
-        return state.room() == 0 && !state.covers(cache);
+    long term() {
+        return term;
     }
 
-    /** Completes with whether the cache is subscribed. Requests take turns, and each adds all caches that were used lately. */
-    CompletionStage<Boolean> subscribe(LocalCache cache) {
-        // Dependent stages run in a loop. Callbacks that complete each other would overflow the stack.
-        var unlocked = new CompletableFuture<Boolean>();
-        CompletableFuture<Boolean> added;
-        synchronized (this) {
-            added = subscribing.runAfterBoth(unlocked, () -> {}).thenCompose(turn -> add(cache, true));
-            subscribing = added.handle((done, failure) -> true);
-        }
-        unlocked.complete(true);
-        return added;
+    long recovery() {
+        return recovery;
     }
 
-    private CompletionStage<Boolean> add(LocalCache cache, boolean withOthers) {
-        SubscriberState asking;
-        List<LocalCache> added;
-        Subscribe request;
-        synchronized (this) {
-            asking = state;
-            if (asking.covers(cache)
-                    || !open.contains(cache)
-                    || asking.room() == 0
-                    || asking.isPaused(connection.nanoTime())) {
-                return CompletableFuture.completedFuture(asking.covers(cache));
-            }
-            var others = open.stream()
-                    .filter(other -> other != cache
-                            && other.seen() > 0
-                            && other.wasUsedLately(connection.nanoTime())
-                            && !asking.covers(other)
-                            && !refused.contains(other));
-            added = Stream.concat(Stream.of(cache), others)
-                    .limit(withOthers ? asking.room() : 1)
-                    .toList();
-            request = asking.subscription(added);
-        }
-        return connection
-                .write(request)
-                .thenApply(reply -> {
-                    long id = ((DataOutcome.Subscribed) reply.outcome()).subscriber();
-                    step(now -> {
-                        asking.subscribed(request, added, id, now);
-                        added.forEach(refused::remove);
-                        if (!open.containsAll(added)) {
-                            asking.leave();
-                        }
-                    });
-                    return covers(cache);
-                })
-                .exceptionallyCompose(failure -> {
-                    if (failure.getCause() instanceof RefusedException) {
-                        // The refusal may concern only one of them, so each asks for itself until it is accepted.
-                        refused.addAll(added);
-                        if (added.size() > 1) {
-                            return add(cache, false);
-                        }
-                    }
-                    return CompletableFuture.failedFuture(failure);
-                });
+    /** Returns a cache that has had no answer yet. */
+    synchronized Optional<LocalCache> anyUnknown() {
+        return state.unjoined.stream()
+                .filter(cache -> cache.cursor.mode == CacheCursor.Mode.UNKNOWN && !cache.cursor.isUnused)
+                .findAny();
     }
 
-    /** Drops the values of all caches. */
-    public synchronized void dropValues() {
-        open.forEach(LocalCache::dropAll);
+    synchronized LocalCache open(Namespace namespace, long entriesMax) {
+        var cache = reader.open(namespace, entriesMax);
+        state.unjoined.add(cache);
+        return cache;
     }
 
     /** A subscriber cannot give up one namespace. So it leaves, and the other caches join again. */
     void close(LocalCache cache) {
         step(now -> {
-            open.remove(cache);
-            refused.remove(cache);
-            if (state.covers(cache)) {
+            reader.close(cache);
+            state.unjoined.remove(cache);
+            if (state.hasJoined(cache)) {
                 state.leave();
             }
         });
         cache.dropAll();
     }
 
-    /** Leaves. Waits until the cluster knows it, but no longer than writers would wait otherwise. */
-    @Override
-    public void close() {
-        step(now -> {
-            open.clear();
-            state.leave();
-        });
-        CompletableFuture<Boolean> joining;
-        synchronized (this) {
-            joining = subscribing;
+    /** Returns the term of the leader that has leased all these caches now; 0 if there is none, or if a later one is known. */
+    synchronized long leasedTerm(Collection<LocalCache> caches) {
+        long now = connection.nanoTime();
+        var shared = lease;
+        for (var cache : caches) {
+            if (!cache.isLeased(now)) {
+                return 0;
+            }
         }
-        joining.thenCompose(joined -> farewells())
-                .completeOnTimeout(false, Subscribe.LEASE_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
+        return shared != null && shared.term == reader.term() ? shared.term : 0;
     }
 
-    private synchronized CompletionStage<Boolean> farewells() {
-        return left.thenApply(done -> true);
+    /**
+     * Lets the first call of a cache go on without a request, because it is a miss anyway. The cache later catches up from the stamp
+     * that it has now.
+     */
+    synchronized boolean admitsFirstCall(LocalCache cache) {
+        var shared = lease;
+        boolean admits = cache.cursor.isUnused
+                && state.isRelayed
+                && cache.localEntries() == 0
+                && shared != null
+                && shared.isValid(connection.nanoTime());
+        cache.cursor.isUnused = false;
+        if (shared != null && admits) {
+            cache.cursor.stamp = shared.stamp;
+        }
+        return admits;
     }
 
-    private void step(LongConsumer event) {
+    /** Sends a request with the connection's retries. Completes with {@link Proof#NONE} if the answer lacks invalidations. */
+    CompletionStage<Proof> read(SubscriberState asking, Sent sent) {
+        return connection.read(asking.encoded(sent)).thenApply(reply -> {
+            var proof = reply.outcome() instanceof BatchOutcome.News news
+                    ? new Proof(news.position().term(), news.recovery() == 0)
+                    : new Proof(0, true);
+            return answered(asking, sent, reply.outcome()) ? proof : Proof.NONE;
+        });
+    }
+
+    /** See {@link SubscriberState#answered}. */
+    boolean answered(SubscriberState asking, Sent sent, @Nullable Outcome outcome) {
+        return compute(now -> asking == state && asking.answered(sent, outcome, now));
+    }
+
+    /** Completes when the cluster has the farewells so far. */
+    synchronized CompletionStage<?> farewells() {
+        return left;
+    }
+
+    /** Runs an event under the lock, and then sends the requests that are due. */
+    void step(LongConsumer event) {
+        compute(now -> {
+            event.accept(now);
+            return true;
+        });
+    }
+
+    private <T> T compute(LongFunction<T> event) {
         var sends = new ArrayList<Runnable>();
+        T result;
         synchronized (this) {
             long now = connection.nanoTime();
-            event.accept(now);
+            result = event.apply(now);
             var asking = state;
             for (var sent : Arrays.asList(asking.nextRenewal(now), asking.nextWait(now))) {
                 if (sent != null) {
@@ -254,20 +185,21 @@ public final class Subscriber implements Stamps.LocalValues, AutoCloseable {
                 sends.add(leaving(farewell));
             }
             alarm.set(asking.waitNanos(now), now);
-            applied = asking.applied();
-            stamps.now();
+            lease = asking.lease();
+            term = reader.term();
+            recovery = reader.recovery();
         }
         sends.forEach(Runnable::run);
+        afterStep.run();
+        return result;
     }
 
     private void send(SubscriberState asking, Sent sent) {
-        connection
-                .changes(sent.request())
-                .whenComplete((outcome, failure) -> step(now -> {
-                    if (asking == state) {
-                        asking.answered(sent, outcome, now);
-                    }
-                }));
+        var request = asking.encoded(sent);
+        var answer = request instanceof BatchOperation.Changes changes
+                ? connection.changes(changes)
+                : connection.toLeader(sent.listen());
+        answer.whenComplete((outcome, failure) -> answered(asking, sent, outcome));
     }
 
     private Runnable leaving(Subscribe farewell) {

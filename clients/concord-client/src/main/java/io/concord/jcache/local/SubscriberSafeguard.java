@@ -6,10 +6,10 @@ enum SubscriberSafeguard {
     COUNT_FROM_SENDING,
     /** The answer to a waiting request grants no lease, because its member may be behind. */
     ONLY_RENEWALS_LEASE,
-    /** A subscriber drops its leases before it leaves. */
-    LEAVE_DROPS_LEASE,
-    /** A late answer for an earlier id grants no lease. */
-    LEASE_OF_CURRENT_ID,
     /** A value is not stored if its key or a tag was invalidated after its stamp. */
-    REFUSE_OVERTAKEN_LOAD
+    REFUSE_OVERTAKEN_LOAD,
+    /** An answer that was overtaken does not replace the announcements. */
+    ONLY_NEWER_ANSWERS,
+    /** An invalidation that arrives after this instance's put removes that value, even if it has an older stamp. */
+    LATE_NEWS_DROP_PUTS
 }

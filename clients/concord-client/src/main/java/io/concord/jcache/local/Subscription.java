@@ -6,47 +6,43 @@ import io.concord.core.model.Namespace;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome.Stamped;
-import io.concord.core.operation.Subscribe;
-import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.operation.NamespaceOpening;
 import io.concord.transport.StoreConnection;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
-/** Connects one local cache to the cluster: opens it, subscribes it when it is used, and sends its puts. Thread-safe. */
+/** Connects one local cache to the cluster: lets it catch up when it is used, and sends its evictions. Thread-safe. */
 public final class Subscription implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(Subscription.class.getName());
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final Subscriber subscriber;
+    final LocalCaches all;
     private final StoreConnection connection;
     private final NamespaceOpening opening;
     private final LocalCache cache;
-    private final Set<String> logged = ConcurrentHashMap.newKeySet();
-    private final AtomicReference<CompletableFuture<Boolean>> joining = new AtomicReference<>(DONE);
-    private final Map<Key, CompletableFuture<Long>> unsentNotices = new ConcurrentHashMap<>();
-    private final Map<Key, CompletableFuture<Long>> lastNotices = new ConcurrentHashMap<>();
-    private final Map<Key, Sent> noticesInBatch = new ConcurrentHashMap<>();
-    private volatile long retryAtNanos;
+    private final Map<Key, CompletableFuture<Long>> unsentVersions = new ConcurrentHashMap<>();
+    private final Map<Key, CompletableFuture<Long>> lastVersions = new ConcurrentHashMap<>();
+    private final Map<Key, Sent> versionsInBatch = new ConcurrentHashMap<>();
+    private final AtomicLong retryAtNanos = new AtomicLong();
     private volatile boolean tooOld;
+
+    /** Completes when the last eviction that has waited for a lease has started. */
+    private volatile CompletableFuture<?> lastTurn = DONE;
 
     private record Sent(Object batch, CompletionStage<Long> answer) {}
 
-    public Subscription(Subscriber subscriber, Namespace namespace, NamespaceOpening opening, long entriesMax) {
-        this.subscriber = subscriber;
-        this.connection = subscriber.connection();
+    public Subscription(LocalCaches all, Namespace namespace, NamespaceOpening opening, long entriesMax) {
+        this.all = all;
+        this.connection = all.subscriber.connection;
         this.opening = opening;
-        this.cache = subscriber.open(namespace, entriesMax);
-        this.retryAtNanos = connection.nanoTime();
+        this.cache = all.open(namespace, entriesMax);
     }
 
     public LocalCache cache() {
@@ -58,11 +54,6 @@ public final class Subscription implements AutoCloseable {
         return tooOld;
     }
 
-    /** A load can read the values of the manager's other caches. See {@link Subscriber#applied}. */
-    long applied() {
-        return subscriber.applied();
-    }
-
     StoreConnection connection() {
         return connection;
     }
@@ -70,86 +61,125 @@ public final class Subscription implements AutoCloseable {
     /** Returns false while the cluster is known to be below format level 4. Asks again now and then, in the background. */
     boolean isSupported() {
         if (tooOld) {
-            join();
+            long due = retryAtNanos.get();
+            long now = connection.nanoTime();
+            if (now - due >= 0 && retryAtNanos.compareAndSet(due, now + RETRY_NANOS)) {
+                validate();
+            }
         }
         return !tooOld;
     }
 
+    /** Returns whether evictions go as notices, as far as this instance knows. */
+    boolean isDirect() {
+        return cache.cursor.mode == CacheCursor.Mode.DIRECT;
+    }
+
+    /** Returns whether evictions certainly go through the log. */
+    boolean isLogged() {
+        return cache.cursor.mode == CacheCursor.Mode.LOGGED || !all.subscriber.state().isRelayed;
+    }
+
     /** Applies all invalidations up to now, for a call without a lease. Completes with whether that call may use the values. */
     CompletionStage<Boolean> validate() {
-        return opening.whenOpen(() -> subscriber.validate(cache))
-                .thenCompose(valid -> valid ? DONE : opening.reopen().thenCompose(open -> subscriber.validate(cache)))
-                .thenCompose(
-                        valid -> valid ? join().thenApply(ended -> !tooOld) : CompletableFuture.completedFuture(false))
-                .thenCompose(valid -> subscriber.applied() < cache.stamp()
-                        ? subscriber.applyAll().thenApply(all -> valid)
-                        : CompletableFuture.completedFuture(valid))
-                .exceptionallyCompose(failure -> noteIfTooOld(failure)
-                        ? CompletableFuture.completedFuture(false)
-                        : CompletableFuture.failedFuture(failure));
+        var asking = all.subscriber.state();
+        return (asking.isRelayed ? all.catchUp.of(cache) : opening.whenOpen(() -> all.catchUp.of(cache)))
+                .thenCompose(proof -> isClosed()
+                        ? opening.reopen().thenCompose(open -> all.catchUp.of(cache))
+                        : CompletableFuture.completedFuture(proof))
+                .thenApply(proof -> {
+                    tooOld = false;
+                    return proof.isValid() && !isClosed();
+                })
+                .exceptionallyCompose(failure -> {
+                    if (asking != all.subscriber.state() && NamespaceOpening.isTooOld(failure)) {
+                        return validate();
+                    }
+                    return noteIfTooOld(failure)
+                            ? CompletableFuture.completedFuture(false)
+                            : CompletableFuture.failedFuture(failure);
+                });
     }
 
-    /** Never fails, because an unsubscribed cache is only slower. */
-    private CompletionStage<Boolean> join() {
-        var before = Objects.requireNonNull(joining.get());
-        if (!before.isDone() || connection.nanoTime() - retryAtNanos < 0 || (!tooOld && subscriber.covers(cache))) {
-            return before;
-        }
-        var attempt = new CompletableFuture<Boolean>();
-        if (joining.compareAndSet(before, attempt)) {
-            subscriber.subscribe(cache).whenComplete((joined, failure) -> {
-                joined(
-                        failure == null && joined,
-                        failure instanceof CompletionException ? failure.getCause() : failure);
-                attempt.complete(true);
-            });
-        }
-        return Objects.requireNonNull(joining.get());
+    /** See {@link Subscriber#admitsFirstCall}. An opening would invalidate that call's load. */
+    boolean admitsFirstCall() {
+        return opening.isDelayed() && all.admitsFirstCall(cache);
     }
 
-    private void joined(boolean succeeded, @Nullable Throwable failure) {
-        if (failure != null && noteIfTooOld(failure)) {
-            return;
+    private boolean isClosed() {
+        return cache.cursor.mode == CacheCursor.Mode.CLOSED;
+    }
+
+    /** Completes when {@link #isDirect} is current. Fails only in an outage: a writer that may not read evicts through the log. */
+    CompletionStage<Boolean> whenRouted() {
+        return cache.isLeased(connection.nanoTime()) || !all.subscriber.state().isRelayed
+                ? DONE
+                : validate()
+                        .exceptionallyCompose(failure ->
+                                Outage.isUnavailable(failure) ? CompletableFuture.failedFuture(failure) : DONE);
+    }
+
+    /**
+     * Sends an eviction as a notice if the cache is direct, and otherwise through the log.
+     *
+     * @param noticed gets the change's {@link OwnChange#stamp}
+     */
+    <T> CompletionStage<T> evict(OwnChange change, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
+        Supplier<CompletionStage<T>> asNotice = () -> {
+            all.notifier.evict(change);
+            return change.isNoticed.thenCompose(isNoticed ->
+                    isNoticed ? CompletableFuture.completedFuture(noticed.apply(change.stamp())) : throughLog.get());
+        };
+        if (all.notifier.isCollecting()) {
+            return asNotice.get();
         }
-        if (failure == null || failure instanceof RefusedException) {
-            tooOld = false;
+        return connection.atomicStep() != null
+                ? throughLog.get()
+                : inTurn(() -> isDirect() ? asNotice.get() : throughLog.get());
+    }
+
+    /** Starts the evictions in the order of their calls. Otherwise a put could undo the eviction that follows it. */
+    private <T> CompletionStage<T> inTurn(Supplier<CompletionStage<T>> eviction) {
+        var routed = whenRouted().toCompletableFuture();
+        if (routed.isDone() && lastTurn.isDone()) {
+            return routed.thenCompose(known -> eviction.get());
         }
-        if (!succeeded) {
-            retryAtNanos = connection.nanoTime() + RETRY_NANOS;
+        // Dependent stages run in a loop. Callbacks that complete each other would overflow the stack.
+        var unlocked = new CompletableFuture<Boolean>();
+        CompletableFuture<CompletionStage<T>> started;
+        synchronized (this) {
+            started = CompletableFuture.allOf(lastTurn, unlocked, routed).thenApply(turn -> eviction.get());
+            lastTurn = started.handle((stage, failure) -> true);
         }
-        if (failure instanceof RefusedException) {
-            warnOnce(
-                    "asks the cluster at each call, because it cannot subscribe", String.valueOf(failure.getMessage()));
-        } else if (subscriber.hasNoRoomFor(cache)) {
-            warnOnce(
-                    "asks the cluster at each call",
-                    "a cache manager can answer from memory for " + Subscribe.NAMESPACES_MAX
-                            + " caches. Use fewer caches, for example with the tenant in the key");
-        }
+        unlocked.complete(true);
+        return started.thenCompose(stage -> stage);
     }
 
     private boolean noteIfTooOld(Throwable failure) {
         if (!NamespaceOpening.isTooOld(failure)) {
             return false;
         }
-        retryAtNanos = connection.nanoTime() + RETRY_NANOS;
+        retryAtNanos.set(connection.nanoTime() + RETRY_NANOS);
         tooOld = true;
-        warnOnce(
+        cache.warnOnce(
                 "shares its values for now",
                 "values=local takes effect after the cluster is upgraded and 'concord upgrade finish' has run");
         return true;
     }
 
-    /** Evicts a key everywhere. The outcome has the stamp of that eviction, or 0 if no value may be kept with it. */
+    /** Evicts a key through the log. The outcome has the stamp of that eviction, or 0 if no value may be kept with it. */
     CompletionStage<Stamped> invalidate(Key name, Tags tags, long since) {
-        var sameCluster = subscriber.sameCluster();
+        var asking = all.subscriber.state();
         var request = new DataOperation.Invalidate(new EntryName(cache.namespace(), name), tags, since);
         return opening.whenOpen(() -> connection.write(request))
                 .thenApply(reply -> {
                     var raw = (Stamped) reply.outcome();
                     long stamp = connection.clientStamp(raw.stamp());
                     return new Stamped(
-                            raw.revision(), raw.existed(), sameCluster.getAsBoolean() ? stamp : 0, raw.unchanged());
+                            raw.revision(),
+                            raw.existed(),
+                            asking == all.subscriber.state() ? stamp : 0,
+                            raw.unchanged());
                 })
                 .whenComplete((stamped, failure) -> {
                     if (failure != null) {
@@ -159,35 +189,35 @@ public final class Subscription implements AutoCloseable {
     }
 
     /**
-     * Invalidates a notice of {@link KeyVersions}, and completes with its stamp. The changes of a batch share one request, and so do
+     * Invalidates a key of {@link KeyVersions} through the log, and completes with its stamp. The changes of a batch share one request, and so do
      * callers while another is under way.
      */
-    CompletionStage<Long> notice(Key name) {
+    CompletionStage<Long> invalidateVersion(Key name) {
         var batch = connection.atomicStep();
         if (batch != null) {
-            return noticesInBatch
+            return versionsInBatch
                     .compute(
                             name,
                             (same, last) ->
-                                    last != null && last.batch() == batch ? last : new Sent(batch, sendNotice(name)))
+                                    last != null && last.batch() == batch ? last : new Sent(batch, sendVersion(name)))
                     .answer();
         }
         var next = new CompletableFuture<Long>();
-        var unsent = unsentNotices.putIfAbsent(name, next);
+        var unsent = unsentVersions.putIfAbsent(name, next);
         if (unsent != null) {
             return unsent;
         }
-        var before = lastNotices.put(name, next);
+        var before = lastVersions.put(name, next);
         (before == null || before.isDone() ? DONE : before)
-                .whenComplete((done, failure) -> unsentNotices.remove(name))
-                .thenCompose(done -> sendNotice(name))
+                .whenComplete((done, failure) -> unsentVersions.remove(name))
+                .thenCompose(done -> sendVersion(name))
                 .handle((stamp, failure) ->
                         failure == null ? next.complete(stamp) : next.completeExceptionally(failure));
         return next;
     }
 
     /** Like an eviction, it succeeds in a full store, and in one that is too old. */
-    private CompletionStage<Long> sendNotice(Key name) {
+    private CompletionStage<Long> sendVersion(Key name) {
         var request = new DataOperation.Invalidate(new EntryName(cache.namespace(), name), Tags.NONE, 0);
         return opening.whenOpen(
                         () -> connection
@@ -199,14 +229,8 @@ public final class Subscription implements AutoCloseable {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    void warnOnce(String fact, String reason) {
-        if (logged.add(fact)) {
-            LOG.log(System.Logger.Level.WARNING, "cache '" + cache.namespace() + "' " + fact + ": " + reason);
-        }
-    }
-
     @Override
     public void close() {
-        subscriber.close(cache);
+        all.close(cache);
     }
 }

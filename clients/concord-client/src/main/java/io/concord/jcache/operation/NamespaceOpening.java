@@ -28,6 +28,10 @@ public final class NamespaceOpening implements AutoCloseable {
     private Attempt attempt = new Attempt(true);
     private volatile boolean open;
     private volatile boolean reopens;
+
+    /** Whether no request was sent yet. A cache of local values opens only when it needs the log. */
+    private volatile boolean isDelayed = true;
+
     private final AtomicInteger forgottenClusters = new AtomicInteger();
     private final AtomicInteger resets = new AtomicInteger();
 
@@ -55,11 +59,23 @@ public final class NamespaceOpening implements AutoCloseable {
 
     /** Sends the request for the namespace, unless one is under way or has succeeded. Completes once the namespace exists. */
     public synchronized CompletionStage<Void> begin() {
+        isDelayed = false;
         if (attempt.over && !open) {
             attempt = new Attempt(false);
             send(attempt);
         }
         return attempt.done;
+    }
+
+    public boolean isDelayed() {
+        return isDelayed;
+    }
+
+    /** Sends the first request, unless that has happened. */
+    public synchronized void endDelay() {
+        if (isDelayed) {
+            begin();
+        }
     }
 
     /** Sends the request for the namespace again. Later operations wait for it. */
@@ -100,7 +116,7 @@ public final class NamespaceOpening implements AutoCloseable {
     /** See {@link io.concord.jcache.api.ConcordCache#useForResults}. */
     public synchronized void useForResults(CacheSetup setup) {
         reopens = true;
-        if (opening.use(setup)) {
+        if (opening.use(setup) && !isDelayed) {
             reopen();
         }
     }

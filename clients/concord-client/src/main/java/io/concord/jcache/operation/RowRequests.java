@@ -94,19 +94,22 @@ public final class RowRequests {
         if (isTooOld()) {
             return delete(name);
         }
-        // Taken first, so that the stamp is outdated if a new cluster answers.
-        long generation = connection().clientStamp(1) - 1;
+        var cluster = connection().clusterId();
         var request = new DataOperation.Invalidate(new EntryName(store.namespace(), name), tags, since);
         return access.write(request, () -> store.near().invalidate(name), outcome -> {
                     var raw = (DataOutcome.Stamped) outcome;
                     return new DataOutcome.Stamped(
                             raw.revision(),
                             raw.existed(),
-                            raw.stamp() == 0 ? 0 : generation + raw.stamp(),
+                            isSameCluster(cluster) ? connection().clientStamp(raw.stamp()) : 0,
                             raw.unchanged());
                 })
                 .exceptionallyCompose(
                         failure -> noteIfTooOld(failure) ? delete(name) : CompletableFuture.failedFuture(failure));
+    }
+
+    private boolean isSameCluster(String before) {
+        return before.equals(connection().clusterId()) || before.equals("*");
     }
 
     public CompletionStage<DataOutcome.Stamped> delete(Key name) {

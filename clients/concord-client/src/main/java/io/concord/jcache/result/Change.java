@@ -38,6 +38,9 @@ public final class Change {
     /** Whether this is a note: the write of a mark or of a table's timestamp. Each attempt repeats that write. */
     boolean isNote;
 
+    /** Whether this is the note of a mark, which no notice can replace. */
+    boolean needsLog;
+
     private Change(ResultState cache, Scope scope) {
         this.cache = cache;
         this.scope = scope;
@@ -57,6 +60,13 @@ public final class Change {
         return change;
     }
 
+    /** Like {@link #noting}, for a note that goes through the log even if its cache is direct. */
+    public static Change marking(ResultState cache, Scope entry, Supplier<CompletionStage<?>> write) {
+        var change = noting(cache, entry, write);
+        change.needsLog = true;
+        return change;
+    }
+
     /** Returns a put whose key must not change after the stamp. With {@link Put#ANY_TIME}, its first eviction gives the stamp. */
     public static Change putting(ResultState cache, Scope scope, Put value, long stamp) {
         var change = new Change(cache, scope);
@@ -73,6 +83,17 @@ public final class Change {
     /** Returns whether the change must keep its place among this instance's writes. The database orders the changes of a row. */
     boolean isOrdered() {
         return value instanceof Held;
+    }
+
+    /** Returns whether the change can be announced now. */
+    boolean isDirect() {
+        return !needsLog && !(scope instanceof Scope.Tagged) && cache.store.relay() != null;
+    }
+
+    /** Takes the place of the first eviction. */
+    synchronized Relay.Expected announced() {
+        stamp = stamp == Put.ANY_TIME ? cache.store.stamp() : stamp;
+        return new Relay.Expected(cache.store, scope, true);
     }
 
     /** Completes with whether the application's removal has found an entry. */

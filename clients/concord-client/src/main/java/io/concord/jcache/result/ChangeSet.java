@@ -7,6 +7,7 @@ import io.concord.jcache.result.ResultStore.Slot;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,13 @@ public final class ChangeSet implements CacheTransaction.Changes {
 
     private final Map<Loaded, Load> privateLoads = new HashMap<>();
     private final Set<ResultState> privatelyChanged = new HashSet<>();
+    private volatile Announcements announcements = new Announcements();
+
+    /** The changes that the next announcement includes, although the set does not have them yet. */
+    private final Set<Delivery.Expectation> expected = new LinkedHashSet<>();
+
+    private CompletionStage<?> awaitedAnnouncement = Stages.DONE;
+    private boolean hasAnnounced;
     private boolean hasPrivateState;
     private boolean isSettled = true;
 
@@ -199,7 +207,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
 
     @Override
     public synchronized int size() {
-        return changes.size() + filled.size();
+        return changes.size() + filled.size() + (hasAnnounced ? 1 : 0);
     }
 
     @Override
@@ -217,14 +225,47 @@ public final class ChangeSet implements CacheTransaction.Changes {
         }
     }
 
+    synchronized void expect(Delivery.Expectation change) {
+        expected.add(
+                expected.size() < Batches.EVICTIONS_MAX
+                        ? change
+                        : new Delivery.Expectation(change.cache(), Scope.ALL, false));
+    }
+
+    /** The changes that have acted at once are announced, too: a load can have stored their old values again. */
     @Override
     public void beforeCommit() {
         List<Change> unsent;
         synchronized (this) {
             shrink();
             unsent = changes.values().stream().filter(change -> !change.isSent).toList();
+            changes.values().stream()
+                    .filter(change -> change.isSent && change.isDirect() && !change.cache.policy.isOffline())
+                    .forEach(change -> expected.add(new Delivery.Expectation(change.cache, change.scope, true)));
         }
-        Delivery.start(unsent, false);
+        sendFirst(unsent);
+    }
+
+    @Override
+    public CompletionStage<?> announce() {
+        return sendFirst(List.of());
+    }
+
+    private CompletionStage<?> sendFirst(List<Change> unsent) {
+        List<Delivery.Expectation> due;
+        synchronized (this) {
+            due = List.copyOf(expected);
+            expected.clear();
+            if (due.isEmpty() && unsent.isEmpty()) {
+                return awaitedAnnouncement;
+            }
+            hasAnnounced = true;
+        }
+        var sent = Delivery.first(unsent, due, announcements);
+        synchronized (this) {
+            awaitedAnnouncement = due.isEmpty() ? awaitedAnnouncement : sent;
+            return awaitedAnnouncement;
+        }
     }
 
     @Override
@@ -267,11 +308,19 @@ public final class ChangeSet implements CacheTransaction.Changes {
     }
 
     /** A change whose caller does not wait for it any more leaves its failure to the policy. */
-    private static CompletionStage<?> sendLast(List<Change> due) {
+    private CompletionStage<?> sendLast(List<Change> due) {
+        Announcements ended;
+        synchronized (this) {
+            ended = announcements;
+            announcements = new Announcements();
+            awaitedAnnouncement = Stages.DONE;
+            hasAnnounced = false;
+            expected.clear();
+        }
         var unawaited = due.stream()
                 .filter(change -> !change.isAwaited || change.isSent)
                 .toList();
-        var ends = Delivery.start(due, true);
+        var ends = Delivery.last(due, ended);
         return Stages.all(
                 unawaited, change -> change.cache.policy.atTransactionEnd(ends.getOrDefault(change, Stages.DONE)));
     }

@@ -5,40 +5,127 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The way of some changes to the cluster: one batch of evictions, and then the values of the puts. */
+/**
+ * The way of some changes to the cluster: one batch of evictions, and then the values of the puts. Before a commit, the changes of
+ * direct caches are only announced.
+ */
 final class Delivery {
     private final List<Change> changes;
     private final boolean isLast;
+    private final Announcements announcements;
     private final Map<Change, Throwable> failures = new ConcurrentHashMap<>();
     private final Map<Change, Boolean> found = new ConcurrentHashMap<>();
+    private final Set<Change> announced = ConcurrentHashMap.newKeySet();
 
-    private Delivery(List<Change> changes, boolean isLast) {
+    private Delivery(List<Change> changes, boolean isLast, Announcements announcements) {
         this.changes = changes;
         this.isLast = isLast;
+        this.announcements = announcements;
+    }
+
+    /** Sends changes and ends the announcements. Returns the end of each change. This instance's reads of the entries wait until then. */
+    static Map<Change, CompletionStage<Boolean>> last(List<Change> changes, Announcements announcements) {
+        var delivery = new Delivery(changes, true, announcements);
+        var free = delivery.whenFree();
+        return delivery.start(() ->
+                free.thenCompose(ready -> delivery.evict(1)).whenComplete((done, failure) -> announcements.endRest()));
     }
 
     /**
-     * Returns the end of each change. This instance's reads of the entries wait until then.
+     * Sends the changes that precede a commit. No value is stored then, and a split harms only a note.
      *
-     * @param isLast false before a commit: no value is stored then, and a split harms only a note
+     * @param expected further changes that follow the commit
+     * @return completes when the commit may begin; never fails
      */
-    static Map<Change, CompletionStage<Boolean>> start(List<Change> changes, boolean isLast) {
-        var delivery = new Delivery(changes, isLast);
-        // A batch does not keep the connection's order for each entry.
-        var ready = changes.size() == 1
+    static CompletionStage<?> first(List<Change> changes, List<Expectation> expected, Announcements announcements) {
+        var delivery = new Delivery(changes, false, announcements);
+        if (areDirect(changes, expected)) {
+            return delivery.announceOnly(expected);
+        }
+        var free = delivery.whenFree();
+        var done = new CompletableFuture<Boolean>();
+        delivery.start(() -> delivery.announce(expected, free).whenComplete((sent, failure) -> done.complete(true)));
+        return done;
+    }
+
+    private static boolean areDirect(List<Change> changes, List<Expectation> expected) {
+        for (var change : changes) {
+            if (!change.isDirect() || !change.cache.isRouted()) {
+                return false;
+            }
+        }
+        for (var one : expected) {
+            if (!one.cache().isRouted()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** An announcement writes nothing, so no read waits for it. The transaction's end evicts, even after a failure. */
+    private CompletionStage<?> announceOnly(List<Expectation> expected) {
+        for (var change : changes) {
+            change.isSent = true;
+            change.cache.forget(change.scope);
+        }
+        return sendAnnouncements(expected).handle((arrived, failure) -> {
+            for (var change : changes) {
+                change.stampAfter = change.cache.store.stamp();
+                Stages.complete(change.first, false, failure);
+            }
+            return true;
+        });
+    }
+
+    private CompletionStage<?> sendAnnouncements(List<Expectation> expected) {
+        var all = new ArrayList<Relay.Expected>();
+        for (var change : changes) {
+            if (change.isDirect()) {
+                announced.add(change);
+                all.add(change.announced());
+            }
+        }
+        for (var one : expected) {
+            all.add(new Relay.Expected(one.cache().store, one.scope(), one.isCertain()));
+        }
+        return announcements.add(all, Relay::announce);
+    }
+
+    /** A change that follows a commit, see {@link Relay.Expected}. */
+    record Expectation(ResultState cache, Scope scope, boolean isCertain) {}
+
+    /** A batch does not keep the connection's order for each entry. Call this before the changes count as under way. */
+    private CompletionStage<?> whenFree() {
+        return changes.size() == 1 && announcements.isEmpty()
                 ? Stages.DONE
                 : Stages.all(changes, change -> change.cache.whenFree(change.scope, change.isOrdered()));
+    }
+
+    private CompletionStage<Boolean> announce(List<Expectation> expected, CompletionStage<?> free) {
+        var routed = CompletableFuture.allOf(
+                Stages.all(changes, change -> change.cache.store.whenRouted()),
+                Stages.all(expected, one -> one.cache().store.whenRouted()));
+        return routed.thenCompose(known -> {
+            var sent = sendAnnouncements(expected);
+            return announced.size() == changes.size()
+                    ? sent.thenApply(done -> true)
+                    : free.thenCompose(ready -> evict(1)).thenCombine(sent, (evicted, done) -> true);
+        });
+    }
+
+    private Map<Change, CompletionStage<Boolean>> start(Supplier<CompletionStage<Boolean>> evictions) {
         var evicted = new CompletableFuture<Boolean>();
         var ends = new LinkedHashMap<Change, CompletionStage<Boolean>>();
         for (var change : changes) {
             change.isSent = true;
-            Supplier<CompletionStage<Boolean>> write = () -> evicted.thenCompose(all -> delivery.finish(change));
+            Supplier<CompletionStage<Boolean>> write = () -> evicted.thenCompose(all -> finish(change));
             var end = change.isOrdered()
                     ? change.cache.change(change.scope, write)
                     : change.cache.evict(change.scope, write);
@@ -48,14 +135,14 @@ final class Delivery {
             });
             ends.put(change, end);
         }
-        ready.thenCompose(free -> delivery.evict(1))
-                .whenComplete((done, failure) -> Stages.complete(evicted, true, failure));
+        Stages.of(evictions).whenComplete((done, failure) -> Stages.complete(evicted, true, failure));
         return ends;
     }
 
     private CompletionStage<Boolean> evict(int attempt) {
         var evictions = evictions();
-        return Batches.send(evictions).thenCompose(whole -> {
+        var sent = isLast ? Batches.send(evictions, announcements) : Batches.throughLog(evictions);
+        return sent.thenCompose(whole -> {
             if (failures.values().stream().anyMatch(Stages::isRetryable)) {
                 // A reader may rebuild an evicted entry from one whose eviction has failed.
                 changes.stream()
@@ -76,7 +163,7 @@ final class Delivery {
         var removals = new LinkedHashMap<Object, List<Change>>();
         var cleared = new HashSet<Object>();
         for (var change : changes) {
-            if (failures.containsKey(change)) {
+            if (failures.containsKey(change) || announced.contains(change)) {
                 continue;
             }
             // Each cache has the change of a tag, but one request serves all.
@@ -103,6 +190,8 @@ final class Delivery {
     private Batches.Eviction eviction(List<Change> served, Supplier<CompletionStage<Boolean>> request) {
         return new Batches.Eviction(
                 served.get(0).cache.store,
+                served.get(0).scope,
+                served.get(0).needsLog,
                 () -> Stages.of(request)
                         .whenComplete((existed, failure) -> served.forEach(change -> note(change, existed, failure))));
     }

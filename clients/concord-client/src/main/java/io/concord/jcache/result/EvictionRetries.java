@@ -97,6 +97,8 @@ public final class EvictionRetries {
         var evictions = rest.stream()
                 .map(eviction -> new Batches.Eviction(
                         eviction.store(),
+                        eviction.scope(),
+                        false,
                         () -> Stages.of(() -> eviction.store().discard(eviction.scope()))
                                 .whenComplete((done, failure) -> {
                                     if (failure == null || !Stages.isRetryable(failure)) {
@@ -106,9 +108,11 @@ public final class EvictionRetries {
                                     }
                                 })))
                 .toList();
+        var announcements = new Announcements();
         return rest.isEmpty()
                 ? Stages.DONE
-                : Batches.send(evictions)
+                : Batches.send(evictions, announcements)
+                        .whenComplete((whole, failure) -> announcements.endRest())
                         .thenCompose(whole -> failed.get() == null
                                 ? sendRest(whole && areAll)
                                 : CompletableFuture.failedFuture(failed.get()));

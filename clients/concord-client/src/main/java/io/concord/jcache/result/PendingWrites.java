@@ -30,6 +30,9 @@ final class PendingWrites {
 
     /** Completes when the writes that have begun so far and concern the scope have ended, with or without success. */
     CompletionStage<?> ended(Scope scope) {
+        if (underWay.isEmpty()) {
+            return Stages.DONE;
+        }
         return scope instanceof Scope.One
                 ? CompletableFuture.allOf(
                         underWay.getOrDefault(scope, Stages.DONE), underWay.getOrDefault(Scope.ALL, Stages.DONE))

@@ -1,5 +1,6 @@
 package io.concord.jcache.result;
 
+import io.concord.core.model.Key;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ChangeGroup;
@@ -207,6 +208,19 @@ public record ResultCall(ResultState cache, CallContext call) {
         return hasOwnPut ? evicted.thenApply(found -> true) : evicted;
     }
 
+    /** Evicts another name of a key, without the cache's statistics. */
+    public CompletionStage<Boolean> evictName(Key name) {
+        return submit(Change.evicting(cache, new Scope.One(name), null), true);
+    }
+
+    /** See {@link io.concord.jcache.api.CachedResults#expectChange}. */
+    public void expect(Scope scope, boolean isCertain) {
+        var transaction = call.transaction();
+        if (transaction != null && !transaction.open().hasEnded() && !cache.policy.isOffline()) {
+            ChangeSet.of(transaction).expect(new Delivery.Expectation(cache, scope, isCertain));
+        }
+    }
+
     public CompletionStage<Boolean> clear() {
         return submit(Change.evicting(cache, Scope.ALL, cache.store::clear), true);
     }
@@ -238,7 +252,7 @@ public record ResultCall(ResultState cache, CallContext call) {
         } else {
             change.isSent = true;
             record(transaction, change);
-            Delivery.start(List.of(change), true);
+            Delivery.last(List.of(change), new Announcements());
         }
         return change.first;
     }

@@ -160,9 +160,20 @@ public final class ResultState {
         return writes.track(scope, started(scope, write));
     }
 
-    private <T> CompletionStage<T> started(Scope scope, Supplier<CompletionStage<T>> write) {
+    /** Drops this instance's values and loads, before a change. */
+    void forget(Scope scope) {
         changeListener.accept(scope);
         store.forget(scope);
+    }
+
+    /** Returns whether {@link ResultStore#relay} is current. */
+    boolean isRouted() {
+        var routed = store.whenRouted().toCompletableFuture();
+        return routed.isDone() && !routed.isCompletedExceptionally();
+    }
+
+    private <T> CompletionStage<T> started(Scope scope, Supplier<CompletionStage<T>> write) {
+        forget(scope);
         return Stages.of(write)
                 .whenComplete((done, failure) -> store.stamp())
                 .exceptionallyCompose(failure ->

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster and the clock, as {@link ResultState} sees them. No method blocks. */
-public interface ResultStore {
+public interface ResultStore extends Relay.Store {
     /** Returns the stamp for a load that begins now; 0 if the cluster has no stamps. */
     long stamp();
 
@@ -25,6 +25,11 @@ public interface ResultStore {
 
     /** Completes when a request starts on the calling thread. Never fails. */
     default CompletionStage<?> whenOpen() {
+        return Stages.DONE;
+    }
+
+    /** Like {@link #whenOpen}, but also waits until {@link #relay} is current. Fails in an outage. */
+    default CompletionStage<?> whenRouted() {
         return Stages.DONE;
     }
 

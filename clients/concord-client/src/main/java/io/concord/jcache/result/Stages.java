@@ -4,6 +4,7 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,14 +22,28 @@ final class Stages {
 
     /** Starts an operation on this thread. If it throws, the stage fails. */
     static <T> CompletableFuture<T> of(Supplier<? extends CompletionStage<T>> operation) {
-        return DONE.thenCompose(now -> operation.get());
+        try {
+            return operation.get().toCompletableFuture();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(new CompletionException(cause(e)));
+        }
     }
 
     /** Starts an operation for each element. Completes when all have ended, and fails if one has failed. */
     static <T> CompletableFuture<?> all(Collection<T> elements, Function<T, CompletionStage<?>> operation) {
-        return CompletableFuture.allOf(elements.stream()
-                .map(element -> DONE.thenCompose(now -> operation.apply(element)))
-                .toArray(CompletableFuture<?>[]::new));
+        var open = new ArrayList<CompletableFuture<?>>();
+        for (var element : elements) {
+            CompletableFuture<?> one;
+            try {
+                one = operation.apply(element).toCompletableFuture();
+            } catch (RuntimeException e) {
+                one = CompletableFuture.failedFuture(e);
+            }
+            if (!one.isDone() || one.isCompletedExceptionally()) {
+                open.add(one);
+            }
+        }
+        return open.isEmpty() ? DONE : CompletableFuture.allOf(open.toArray(CompletableFuture<?>[]::new));
     }
 
     /** Gives a future the end of another stage. */

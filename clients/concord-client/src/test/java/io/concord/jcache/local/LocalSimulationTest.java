@@ -2,6 +2,7 @@ package io.concord.jcache.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** After a change has returned, no call in any instance returns an older value, whatever is late, lost, paused or restarted. */
 @Tag("random")
@@ -28,36 +30,57 @@ class LocalSimulationTest {
     private static final int SEARCH_MAX = 300;
     private static final Set<SubscriberSafeguard> ALL = EnumSet.allOf(SubscriberSafeguard.class);
 
+    /** The cluster's format level, and the instances beside those with local values. */
+    private enum Setup {
+        LEVEL_4,
+        /** An instance with shared values keeps the caches in the log. */
+        LOGGED,
+        DIRECT,
+        /** An instance with shared values starts later. */
+        LEAVING
+    }
+
     @Test
     void no_call_returns_an_old_value() {
         long hits = 0;
+        long notices = 0;
         for (long seed = SEED; seed < SEED + SCHEDULES; seed++) {
-            var application = run(seed, Bug.NONE, ALL);
+            var setup = Setup.values()[(int) (seed % Setup.values().length)];
+            var application = run(seed, setup, Bug.NONE, ALL);
             assertThat(application.oldValues).as("with -Drandom.seed=%d", seed).isEmpty();
             hits += application.hits;
+            notices += application.members.notices;
         }
+        assertThat(notices).isGreaterThan(5L * SCHEDULES);
 
         assertThat(hits).isGreaterThan(20L * SCHEDULES);
     }
 
     @ParameterizedTest
-    @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    @MethodSource("bugsOfTheLog")
     void a_planted_bug_is_found(Bug bug) {
         assertFound(bug, ALL);
     }
 
+    /** {@link NoticeSimulationTest} has the others. */
+    static Stream<Bug> bugsOfTheLog() {
+        return Stream.of(Bug.values()).filter(bug -> bug != Bug.NONE && !bug.concernsNotices());
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"COUNT_FROM_SENDING", "ONLY_RENEWALS_LEASE", "REFUSE_OVERTAKEN_LOAD"})
     void a_missing_safeguard_is_found(SubscriberSafeguard missing) {
         assertFound(Bug.NONE, EnumSet.complementOf(EnumSet.of(missing)));
     }
 
-    @Test
-    void a_paused_instance_delays_one_eviction_and_keeps_its_other_values() {
+    @ParameterizedTest
+    @EnumSource
+    void a_paused_instance_delays_one_eviction_and_keeps_its_other_values(Values ofWriter) {
         var world = new World(1, Bug.NONE);
-        var application = new SimulatedApplication(world);
+        var application =
+                new SimulatedApplication(world, ofWriter == Values.LOCAL ? FormatLevel.FIFTH : FormatLevel.FOURTH);
         var reader = application.new Instance(Values.LOCAL, ALL);
-        var writer = application.new Instance(Values.SHARED, ALL);
+        var writer = application.new Instance(ofWriter, ALL);
         var tea = application.rows.get(0);
         application.rows.forEach(reader::call);
         world.run(1_000);
@@ -69,14 +92,14 @@ class LocalSimulationTest {
 
         reader.connection.pause(3_500);
         var first = writer.change(tea, Change.EVICT);
-        world.run(3_000);
+        world.run(3_100);
         var second = writer.change(tea, Change.EVICT);
         world.run(1_000);
         reader.call(tea);
         world.run(1_000);
         reader.call(application.rows.get(1));
 
-        assertThat(first).isCompletedWithValueMatching(millis -> millis > 2_000 && millis < 3_000);
+        assertThat(first).isCompletedWithValueMatching(millis -> millis > 2_000 && millis < 3_100);
         assertThat(second).isCompletedWithValueMatching(millis -> millis < 50);
         assertThat(application.hits).isOne();
         assertThat(application.oldValues).isEmpty();
@@ -84,33 +107,43 @@ class LocalSimulationTest {
 
     private static void assertFound(Bug bug, Set<SubscriberSafeguard> safeguards) {
         var found = LongStream.range(0, SEARCH_MAX)
-                .filter(seed -> !run(seed, bug, safeguards).oldValues.isEmpty())
+                .filter(seed ->
+                        !run(seed, Setup.LEVEL_4, bug, safeguards).oldValues.isEmpty())
                 .findFirst();
 
         assertThat(found).as("a schedule with an old value").isPresent();
-        assertThat(run(found.getAsLong(), Bug.NONE, ALL).oldValues)
+        assertThat(run(found.getAsLong(), Setup.LEVEL_4, Bug.NONE, ALL).oldValues)
                 .as("the same schedule without the bug")
                 .isEmpty();
     }
 
-    private static SimulatedApplication run(long seed, Bug bug, Set<SubscriberSafeguard> safeguards) {
+    private static SimulatedApplication run(long seed, Setup setup, Bug bug, Set<SubscriberSafeguard> safeguards) {
         var world = new World(seed, bug);
-        var application = new SimulatedApplication(world);
+        var application =
+                new SimulatedApplication(world, setup == Setup.LEVEL_4 ? FormatLevel.FOURTH : FormatLevel.FIFTH);
         var readers = Stream.generate(() -> application.new Instance(Values.LOCAL, safeguards))
                 .limit(1L + world.random.nextInt(3))
                 .toList();
         var shared = application.new Instance(Values.SHARED, safeguards);
-        var changes = Stream.generate(() -> world.any(List.of(Change.values())))
-                .limit(3)
-                .toList();
+        long sharedFrom = switch (setup) {
+            case LEVEL_4, LOGGED -> 0;
+            case DIRECT -> Long.MAX_VALUE;
+            case LEAVING -> world.random.nextInt(8_000);
+        };
+        var kinds = List.of(Change.values()).subList(0, setup == Setup.LEVEL_4 ? 5 : Change.values().length);
+        var changes = Stream.generate(() -> world.any(kinds)).limit(3).toList();
         // A few kinds of faults in each schedule meet each other more often than all kinds.
-        var faults = world.random.ints(3, 0, 9).boxed().toList();
+        var faults =
+                world.random.ints(3, 0, setup == Setup.LEVEL_4 ? 9 : 11).boxed().toList();
         world.trouble = world.random.nextDouble() / 10;
         world.every(20, () -> world.any(readers).call(world.any(application.rows)));
         world.every(
                 100 + world.random.nextInt(500),
-                () -> (world.random.nextBoolean() ? shared : world.any(readers))
+                () -> (world.now >= sharedFrom && world.random.nextBoolean() ? shared : world.any(readers))
                         .change(world.any(application.rows), world.any(changes)));
+        if (setup == Setup.LOGGED || setup == Setup.LEAVING) {
+            world.after(sharedFrom, () -> world.every(60, () -> shared.call(world.any(application.rows))));
+        }
         world.every(
                 200 + world.random.nextInt(1_200),
                 () -> disturb(world, application.members, world.any(readers), world.any(faults)));
@@ -155,6 +188,10 @@ class LocalSimulationTest {
             case 7 -> {
                 members.followerLagsUntil = world.now + 2L * millis;
                 instance.connection.inMinorityUntil = members.followerLagsUntil;
+            }
+            case 9, 10 -> {
+                instance.connection.atOldLeaderUntil = world.now + millis;
+                members.restartLeader();
             }
             default -> {
                 instance.connection.slowUntil = world.now + millis / 4;

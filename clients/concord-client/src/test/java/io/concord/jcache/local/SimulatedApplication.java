@@ -2,7 +2,9 @@ package io.concord.jcache.local;
 
 import io.concord.core.operation.DataOperation;
 import io.concord.jcache.SimulatedManagers;
+import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.OnUnavailable;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +50,14 @@ final class SimulatedApplication {
             this.cache = cache;
             this.key = key;
         }
+
+        String cache() {
+            return cache;
+        }
+
+        long version() {
+            return version;
+        }
     }
 
     enum Change {
@@ -54,7 +65,10 @@ final class SimulatedApplication {
         PUT,
         FILL_OR_EVICT,
         CLEAR,
-        EVICT_TAG
+        EVICT_TAG,
+        TRANSACTION,
+        /** Its writer commits so often that it has a standing will. */
+        BUSY_TRANSACTION
     }
 
     private record Load(long stamp, CompletableFuture<Object> value) {}
@@ -79,9 +93,9 @@ final class SimulatedApplication {
         public void notStored(Throwable failure) {}
     }
 
-    SimulatedApplication(World world) {
+    SimulatedApplication(World world, int formatLevel) {
         this.world = world;
-        this.members = new SimulatedMembers(world);
+        this.members = new SimulatedMembers(world, formatLevel);
         members.onCommit = operation -> {
             if (operation instanceof DataOperation.Invalidate put && put.tags().isEmpty()) {
                 rows.stream()
@@ -101,7 +115,8 @@ final class SimulatedApplication {
 
         Instance(Values values, Set<SubscriberSafeguard> safeguards) {
             this.values = values;
-            this.manager = MANAGERS.create(connection, connection, new Subscriber(connection, connection, safeguards));
+            this.manager = MANAGERS.create(connection, connection, new LocalCaches(connection, connection, safeguards));
+            manager.configureCaches(cache -> cache.resultModeByDefault(Optional.of(values), Optional.empty()));
         }
 
         private CachedResults results(Row row) {
@@ -123,7 +138,9 @@ final class SimulatedApplication {
                 return;
             }
             long floor = row.floor;
-            var call = world.random.nextBoolean() ? get(row, results(row)) : getSynchronized(row, results(row));
+            var call = values == Values.SHARED || world.random.nextBoolean()
+                    ? get(row, results(row))
+                    : getSynchronized(row, results(row));
             hits += call.thenAccept(version -> {
                                 if ((Long) version < floor) {
                                     oldValues.add(row.cache + "/" + row.key + " is " + version + ", not " + floor
@@ -154,7 +171,10 @@ final class SimulatedApplication {
             var other = lastLoads.get(row);
             if (other != null
                     && !other.value().isDone()
-                    && world.has(other.stamp() == results.stamp() ? Bug.JOIN_WITHOUT_LEASE : Bug.JOIN_OVERTAKEN_LOAD)) {
+                    && (world.has(other.stamp() == results.stamp() ? Bug.JOIN_WITHOUT_LEASE : Bug.JOIN_OVERTAKEN_LOAD)
+                            || (world.has(Bug.JOIN_LOAD_WHILE_ANNOUNCED)
+                                    && other.stamp() == results.stamp()
+                                    && results.whenReady().toCompletableFuture().isDone()))) {
                 return other.value();
             }
             return results.getAsync(row.key, () -> load(row, results.stamp()), step -> connection.later(0, step));
@@ -170,17 +190,67 @@ final class SimulatedApplication {
             return value;
         }
 
+        long stamp(Row row) {
+            return results(row).stamp();
+        }
+
+        void put(Row row, long version, long stamp) {
+            results(row).put(row.key, version, Set.of(), stamp);
+        }
+
+        void fill(Row row, long version, long stamp) {
+            results(row).fill(row.key, version, stamp);
+        }
+
+        /** Evicts a row in a transaction, and announces that. It does not wait, because the promise needs no announcement. */
+        CacheTransaction begin(Row row, boolean isBusy) {
+            for (int i = 0; isBusy && i < 9; i++) {
+                begin(new Row(row.cache, "filler"), false).end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});
+            }
+            var transaction = CacheTransaction.collecting(null);
+            var context = new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false);
+            transaction.write(false, () -> results(row).in(context).evict(row.key), sent -> {});
+            transaction.beforeCommit();
+            return transaction;
+        }
+
+        /** Changes the row in the database, and completes when the transaction has returned. */
+        CompletionStage<?> commit(Row row, CacheTransaction transaction) {
+            if (row.lockedBy != 0) {
+                return transaction.end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});
+            }
+            long version = ++row.version;
+            return transaction
+                    .end(CacheTransaction.Outcome.COMMITTED, part -> {})
+                    .thenRun(() -> row.floor = Math.max(row.floor, version));
+        }
+
+        /** Changes the row in the database, and dies. The change counts at once. */
+        void commitAndDie(Row row) {
+            row.floor = ++row.version;
+            connection.pause(Integer.MAX_VALUE);
+        }
+
         /** Completes with the time that the change has taken; at once if it cannot begin. */
         CompletionStage<Long> change(Row row, Change change) {
             if (connection.isPaused() || row.lockedBy != 0) {
                 return CompletableFuture.completedFuture(0L);
             }
             long began = world.now;
+            if (change == Change.TRANSACTION || change == Change.BUSY_TRANSACTION) {
+                var transaction = begin(row, change == Change.BUSY_TRANSACTION);
+                var ended = new CompletableFuture<Long>();
+                connection.later(
+                        world.random.nextInt(world.random.nextBoolean() ? 2_000 : 40),
+                        () -> commit(row, transaction).thenRun(() -> ended.complete(world.now - began)));
+                return ended;
+            }
             long version = ++row.version;
             var results = results(row);
-            row.lockedBy = change == Change.PUT && values == Values.LOCAL ? version : 0;
+            row.lockedBy =
+                    change == Change.PUT || (change == Change.FILL_OR_EVICT && values == Values.SHARED) ? version : 0;
             CompletionStage<?> sent = switch (change) {
-                case EVICT -> results.evict(row.key);
+                case EVICT, TRANSACTION, BUSY_TRANSACTION -> results.evict(row.key);
                 case PUT -> results.put(row.key, version, Set.of());
                 case FILL_OR_EVICT -> results.fillOrEvict(row.key, version, results.stamp());
                 case CLEAR -> results.clear();

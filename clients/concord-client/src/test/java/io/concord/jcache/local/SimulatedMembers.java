@@ -3,8 +3,8 @@ package io.concord.jcache.local;
 import io.concord.core.command.Command;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
-import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
+import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
@@ -37,8 +37,9 @@ import java.util.stream.IntStream;
 /** A leader and a follower around the real state machine and the real {@link Dismissals}. Consensus is assumed to be correct. */
 final class SimulatedMembers {
     static final long WAIT_MILLIS = 2_000;
-    private static final Author AUTHOR = new Author("https://issuer.example", "alice");
+    static final Author AUTHOR = new Author("https://issuer.example", "alice");
 
+    final int formatLevel;
     final Member leader = new Member();
     final Member follower = new Member();
     long followerLagsUntil;
@@ -47,6 +48,7 @@ final class SimulatedMembers {
     long diskStallsUntil;
 
     long commands;
+    long notices;
     Consumer<Operation> onCommit = operation -> {};
 
     private final World world;
@@ -54,6 +56,7 @@ final class SimulatedMembers {
     private final List<BooleanSupplier> waits = new ArrayList<>();
     private final Map<Operation, Reply> lastDeletes = new HashMap<>();
     private final Set<Long> forgottenStamps = new TreeSet<>();
+    private final List<SimulatedLeader> leaders = new ArrayList<>();
     private Dismissals dismissals = new Dismissals();
     private long requests;
 
@@ -67,13 +70,42 @@ final class SimulatedMembers {
         }
     }
 
-    SimulatedMembers(World world) {
+    SimulatedMembers(World world, int formatLevel) {
         this.world = world;
-        keyspace.reach(FormatLevel.FOURTH);
+        this.formatLevel = formatLevel;
+        keyspace.reach(formatLevel);
+        leader.view = keyspace.view();
+        elect();
         world.every(Dismissals.INTERVAL_MILLIS, () -> {
-            dismissals.next(leader.view, leader::heard, world.now, 0).ifPresent(this::propose);
+            present().pulse();
+            dismissals
+                    .next(leader.view, id -> present().withNotices(id, leader.heard(id)), world.now, 0)
+                    .ifPresent(this::propose);
+            leader.view
+                    .subscriptions()
+                    .dueShare(id -> world.has(Bug.SHARED_WITHOUT_WAIT)
+                            ? Long.MAX_VALUE
+                            : leader.heard(id).stamp())
+                    .ifPresent(stamp -> afterCommit(() -> apply(new Command.Share(0, stamp))));
             wake();
         });
+    }
+
+    private void elect() {
+        leaders.add(new SimulatedLeader(world, this, leaders.size() + 1L, leader.view.subscriptions()));
+    }
+
+    SimulatedLeader present() {
+        return leaders.get(leaders.size() - 1);
+    }
+
+    /** Returns the leader of a term, even if it is deposed. */
+    SimulatedLeader of(long term) {
+        return term == 0 ? present() : leaders.get((int) term - 1);
+    }
+
+    Optional<Entry> get(EntryName at) {
+        return leader.view.get(at);
     }
 
     long stamp() {
@@ -82,6 +114,9 @@ final class SimulatedMembers {
 
     private void propose(Command.Dismiss dismiss) {
         afterCommit(() -> apply(dismiss));
+        if (world.has(Bug.CLOSED_CONNECTION_ENDS_LEASE)) {
+            remove(dismiss.suspended());
+        }
         if (world.has(Bug.COUNT_FROM_PROPOSAL)) {
             world.after(Subscribe.LEASE_MILLIS, () -> remove(dismiss.suspended()));
         }
@@ -94,6 +129,7 @@ final class SimulatedMembers {
     void restartLeader() {
         dismissals = new Dismissals();
         leader.heard.clear();
+        elect();
         if (world.has(Bug.NEW_LEADER_SKIPS_TERM)) {
             remove(leader.view.subscriptions().all().stream()
                     .map(one -> one.id())
@@ -172,8 +208,7 @@ final class SimulatedMembers {
                         : at.heard(id).stamp());
     }
 
-    void confirm(Changes request, long stamp) {
-        long id = request.subscriber();
+    void confirm(long id, long stamp) {
         for (var member : id == 0 ? List.<Member>of() : List.of(leader, follower)) {
             world.send(() -> {
                 var known = member.heard(id);
@@ -207,7 +242,7 @@ final class SimulatedMembers {
                 real.tags());
     }
 
-    private void await(BooleanSupplier condition, Runnable met, Runnable timedOut) {
+    void await(BooleanSupplier condition, Runnable met, Runnable timedOut) {
         long end = world.now + world.random.nextLong(WAIT_MILLIS);
         BooleanSupplier wait = () -> {
             boolean isMet = condition.getAsBoolean();
@@ -230,11 +265,13 @@ final class SimulatedMembers {
         commands++;
         var reply = keyspace.apply(world.now, command).reply();
         leader.view = keyspace.view();
+        var following = world.has(Bug.DEPOSED_LEADER_SEES_FAREWELL) ? leaders : List.of(present());
+        following.forEach(one -> one.advance(leader.view.subscriptions()));
         wake();
         return reply;
     }
 
-    private void wake() {
+    void wake() {
         if (world.now >= followerLagsUntil) {
             follower.view = leader.view;
         }

@@ -3,6 +3,7 @@ package io.concord.jcache.local;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Subscribe;
@@ -15,8 +16,11 @@ import org.junit.jupiter.api.Test;
 
 class SubscriberStateTest {
     private final Set<SubscriberSafeguard> all = EnumSet.allOf(SubscriberSafeguard.class);
-    private final SubscriberState state = new SubscriberState("shop", all, stamp -> stamp, 0);
-    private final LocalCache prices = new LocalCache(new Namespace("prices"), 10, all);
+    private final World world = new World(1, Bug.NONE);
+    private final NewsReader reader =
+            new NewsReader(new SimulatedConnection(world, new SimulatedMembers(world, FormatLevel.FOURTH)), all);
+    private final SubscriberState state = new SubscriberState("shop", false, reader, all, 0);
+    private final LocalCache prices = reader.open(new Namespace("prices"), 10);
 
     @Test
     void only_an_idle_client_leaves() {
@@ -50,14 +54,14 @@ class SubscriberStateTest {
     @Test
     void a_client_that_has_kept_no_writer_waiting_can_join_at_once() {
         join(prices, 0);
-        dismissAfterEviction(0, 9);
+        dismissAfterEviction(0, 8);
 
         for (int second = 5; second < 30; second += 5) {
             join(prices, second);
             renew(second, true);
             renew(second + 3, false);
 
-            assertThat(state.covers(prices)).isFalse();
+            assertThat(state.hasJoined(prices)).isFalse();
             assertThat(state.isPaused(nanos(second + 3))).isFalse();
         }
     }
@@ -66,15 +70,17 @@ class SubscriberStateTest {
     void a_late_answer_confirms_nothing_for_a_cache_that_it_lacks() {
         join(prices, 0);
         var early = requireNonNull(state.nextWait(0));
-        join(new LocalCache(new Namespace("pages"), 10, all), 0);
+        join(reader.open(new Namespace("pages"), 10), 0);
+        state.answered(early, new Changed(1, 12, true, List.of(Invalidated.NOTHING), Invalidated.NOTHING), 0);
 
-        state.answered(early, answer(true), 0);
-
-        assertThat(requireNonNull(state.nextWait(0)).request().seen()).isZero();
+        assertThat(requireNonNull(state.nextWait(0)).listen().seen().stamp()).isEqualTo(9);
     }
 
+    /** The first renewal is due at once. */
     private void join(LocalCache cache, int second) {
-        state.subscribed(state.subscription(List.of(cache)), List.of(cache), 7, nanos(second));
+        long now = nanos(second - 1);
+        state.subscribed(state.subscription(List.of(cache)), List.of(cache), 7, now);
+        state.answered(state.of(List.of(cache), true, now), answer(false), now);
     }
 
     private void renew(int second, boolean active) {

@@ -97,8 +97,11 @@ final class LogFaults {
     }
 
     private static <T> CompletionStage<T> unavailable() {
-        return CompletableFuture.failedFuture(
-                UnavailableException.noLeader("a test has made this store unavailable; nothing happened"));
+        return CompletableFuture.failedFuture(refusal());
+    }
+
+    private static UnavailableException refusal() {
+        return UnavailableException.noLeader("a test has made this store unavailable; nothing happened");
     }
 
     private final class Disturbed implements ReplicatedLog {
@@ -129,6 +132,13 @@ final class LogFaults {
         @Override
         public CompletionStage<KeyspaceView> linearizableView(Deadline deadline) {
             return available ? log.linearizableView(deadline) : unavailable();
+        }
+
+        @Override
+        public void requireServing() {
+            if (!available) {
+                throw refusal();
+            }
         }
 
         @Override

@@ -38,9 +38,19 @@ record BatchBody(BatchService batches) {
      */
     CompletionStage<byte[]> answer(
             Caller caller, Account account, byte[] bytes, Deadline deadline, Optional<Fence> fence) {
+        return batches.execute(caller, charged(account, bytes), deadline, fence).thenApply(BatchCodec::encode);
+    }
+
+    /** Like {@link #answer}, for a standing connection. Its answers never block a thread. */
+    CompletionStage<byte[]> answerFrame(Caller caller, Account account, byte[] bytes, Deadline deadline) {
+        return batches.executeOnAnyThread(caller, charged(account, bytes), deadline)
+                .thenApply(BatchCodec::encode);
+    }
+
+    private static BatchRequest charged(Account account, byte[] bytes) {
         var batch = decoded(bytes);
         account.chargeRequests(batch.operations().size() - 1L);
-        return batches.execute(caller, batch, deadline, fence).thenApply(BatchCodec::encode);
+        return batch;
     }
 
     /** The body of a request, which is not read yet. */

@@ -129,8 +129,7 @@ public class ConnectionCalls {
         private CompletionStage<ConnectionAnswer> batch(Admission.Admitted admitted, Deadline deadline) {
             var bytes = bytes();
             return store.anythingAllowed(admitted.caller(), deadline)
-                    .thenCompose(allowed ->
-                            batches.answer(admitted.caller(), admitted.account(), bytes, deadline, Optional.empty()))
+                    .thenCompose(allowed -> batches.answerFrame(admitted.caller(), admitted.account(), bytes, deadline))
                     .thenApply(body -> {
                         report.finished(HttpServletResponse.SC_OK, null);
                         return answer(HttpServletResponse.SC_OK, 0, body);

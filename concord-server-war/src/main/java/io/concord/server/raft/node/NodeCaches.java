@@ -82,6 +82,8 @@ final class NodeCaches implements AutoCloseable {
             reads.reports().forEach(use::received);
         } else if (message instanceof PeerMessage.Reported reported) {
             use.reports().received(reported.author(), reported.report());
+        } else if (message instanceof PeerMessage.Noticed noticed) {
+            use.removals().received(noticed.counts(), use.reports().host().millis());
         } else if (message instanceof PeerMessage.Asked asked) {
             use.reports().questions().offer(asked.question());
         } else {
@@ -110,6 +112,10 @@ final class NodeCaches implements AutoCloseable {
         var reports = use.takeReports();
         if (!reports.isEmpty()) {
             member.peers().sendToOthers(new PeerMessage.Reads(reports));
+        }
+        var noticed = use.removals().takeNoticed();
+        if (!noticed.isEmpty()) {
+            member.peers().sendToOthers(new PeerMessage.Noticed(noticed));
         }
         if (log.localView().evictableBytes() > 0) {
             considerEviction();

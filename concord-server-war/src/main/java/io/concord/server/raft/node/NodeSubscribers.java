@@ -1,5 +1,6 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.command.Command;
 import io.concord.core.model.Author;
 import io.concord.core.model.Escaped;
 import io.concord.core.protocol.client.ClientInstance;
@@ -17,6 +18,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,9 +34,15 @@ public final class NodeSubscribers {
 
     private final RaftMember member;
     private final RaftLog log;
+    private final NodeNotices notices;
     private final Clock clock;
     private final Confirmations confirmations;
     private final AtomicBoolean isDismissing = new AtomicBoolean();
+    private final AtomicBoolean isSharing = new AtomicBoolean();
+
+    /** The delays that the other members have not been told. The thread of the timers must not send. */
+    private final Queue<Long> unshared = new ConcurrentLinkedQueue<>();
+
     private volatile long stamp;
 
     // Guarded by this.
@@ -43,7 +52,8 @@ public final class NodeSubscribers {
     private long loggedUntilMillis;
     private boolean logsDelays;
 
-    NodeSubscribers(RaftMember member, RaftLog log, Clock clock, Executor answers) {
+    NodeSubscribers(RaftMember member, RaftLog log, NodeNotices notices, Clock clock, Executor answers) {
+        this.notices = notices;
         this.member = member;
         this.log = log;
         this.clock = clock;
@@ -85,22 +95,48 @@ public final class NodeSubscribers {
             ledTerm = status.term();
             dismissals = new Dismissals();
         }
+        notices.pulse();
         var view = log.localView();
         var due = dismissals.next(
-                view, confirmations::heardOf, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), clock.millis());
+                view,
+                id -> notices.withNotices(id, confirmations.heardOf(id)),
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                clock.millis());
         noteLate(view.subscriptions().all());
         for (var delay : view.loans().delaysSince(loggedUntilMillis)) {
             loggedUntilMillis = delay.endMillis();
             logDelay(delay.client(), delay.author());
         }
-        if (status.leads() && due.isPresent() && isDismissing.compareAndSet(false, true)) {
-            log.appendOwn(due.get(), Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> isDismissing.set(false));
+        if (status.leads()) {
+            due.ifPresent(dismiss -> append(dismiss, isDismissing));
+            view.subscriptions()
+                    .dueShare(id -> confirmations.heardOf(id).stamp())
+                    .ifPresent(confirmed -> append(new Command.Share(clock.millis(), confirmed), isSharing));
         }
+    }
+
+    private void append(Command command, AtomicBoolean isUnderWay) {
+        if (isUnderWay.compareAndSet(false, true)) {
+            log.appendOwn(command, Deadline.in(TIMEOUT)).whenComplete((reply, failure) -> isUnderWay.set(false));
+        }
+    }
+
+    /** Records a subscriber that has delayed a notice. Only the leader sees that. */
+    synchronized void delayed(long id) {
+        log.localView()
+                .subscriptions()
+                .find(id)
+                .ifPresent(subscriber -> delays.putIfAbsent(id, new Delay(subscriber, System.nanoTime())));
     }
 
     /** As the leader, repeats all confirmations for members that cannot reach each other. Called periodically. */
     void repeat() {
         confirmations.prune();
+        for (var id = unshared.poll(); id != null; id = unshared.poll()) {
+            if (member.status().leads()) {
+                member.peers().sendToOthers(new PeerMessage.Delayed(id));
+            }
+        }
         var all = log.localView().subscriptions().all().stream()
                 .map(one -> new Confirmation(
                         one.id(), confirmations.heardOf(one.id()).stamp()))
@@ -118,6 +154,7 @@ public final class NodeSubscribers {
                 if (subscriber.suspended()
                         && delays.put(subscriber.id(), new Delay(subscriber, System.nanoTime())) == null) {
                     logDelay(subscriber.client(), subscriber.author());
+                    unshared.add(subscriber.id());
                 }
             }
         }

@@ -33,6 +33,7 @@ import io.concord.server.service.ClusterControl;
 import io.concord.server.service.DiskUse;
 import io.concord.server.service.PeerProbe;
 import io.concord.server.service.PeerReports;
+import io.concord.server.service.Relay;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.cache.CacheUse;
 import io.concord.server.service.cache.Claims;
@@ -80,6 +81,7 @@ public final class RaftNode implements AutoCloseable {
     private final ReportExchange reports;
     private final RaftLog log;
     private final NodeCaches caches;
+    private final NodeNotices notices;
     private final NodeSubscribers subscribers;
     private final FailStop failStop = new FailStop(this::stopServing);
     private final PauseWatch pauses = new PauseWatch(System::nanoTime);
@@ -158,7 +160,8 @@ public final class RaftNode implements AutoCloseable {
                 opened.log(),
                 store.replies(),
                 new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
-        this.subscribers = new NodeSubscribers(member, log, clock, threads.answers());
+        this.notices = new NodeNotices(member, log, threads.answers());
+        this.subscribers = new NodeSubscribers(member, log, notices, clock, threads.answers());
         this.caches = new NodeCaches(
                 member, log, cluster, new ReportsHost(member, log, subscribers, clock, threads.answers()));
         store.onCommit(caches::committed);
@@ -184,6 +187,10 @@ public final class RaftNode implements AutoCloseable {
 
     public NodeSubscribers subscribers() {
         return subscribers;
+    }
+
+    public Relay relay() {
+        return notices;
     }
 
     public Claims claims() {
@@ -476,6 +483,10 @@ public final class RaftNode implements AutoCloseable {
                 caches.received(ofCaches, reply);
             } else if (message instanceof PeerMessage.Confirmed confirmed) {
                 subscribers.confirmations().received(confirmed.confirmations());
+            } else if (message instanceof PeerMessage.Delayed delayed) {
+                subscribers.delayed(delayed.subscriber());
+            } else {
+                notices.received(message, reply);
             }
         }
     }

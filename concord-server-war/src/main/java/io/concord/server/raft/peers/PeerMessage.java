@@ -3,13 +3,17 @@ package io.concord.server.raft.peers;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.server.service.Confirmations.Confirmation;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.PeerReports;
 import io.concord.server.service.SelfReport;
+import io.concord.server.service.cache.CacheRemovals;
 import io.concord.server.service.cache.CacheUse;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** A message between members that is not part of Raft itself. */
 public sealed interface PeerMessage {
@@ -89,6 +93,31 @@ public sealed interface PeerMessage {
         @Override
         public int level() {
             return FormatLevel.FOURTH;
+        }
+    }
+
+    /** A message that only releases with notices know. */
+    sealed interface OfNotices extends PeerMessage {
+        @Override
+        default int level() {
+            return FormatLevel.FIFTH;
+        }
+    }
+
+    /** Passes a client's request to the leader. The sender has checked its permissions. */
+    record Forward(long id, Author author, long timeoutMillis, BatchOperation.ToLeader request) implements OfNotices {}
+
+    /** The answer to a {@link Forward} with the same {@code id}; empty if the member does not lead. */
+    record Forwarded(long id, Optional<BatchOutcome> outcome) implements OfNotices {}
+
+    /** Tells the other members that a subscriber has delayed a writer. */
+    record Delayed(long subscriber) implements OfNotices {}
+
+    /** Tells the other members who has sent notices here. */
+    record Noticed(Map<CacheRemovals.Noticed, Long> counts) implements OfCaches {
+        @Override
+        public int level() {
+            return FormatLevel.FIFTH;
         }
     }
 }

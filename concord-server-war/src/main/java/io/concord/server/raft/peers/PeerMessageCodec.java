@@ -7,15 +7,25 @@ import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
 import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
+import io.concord.core.operation.Reply;
+import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.core.protocol.batch.BatchRequest;
+import io.concord.core.protocol.batch.BatchResponse;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.protocol.client.InstanceReportJson;
 import io.concord.core.wire.EntryFormat;
 import io.concord.server.service.Confirmations.Confirmation;
 import io.concord.server.service.MemberReport;
+import io.concord.server.service.cache.CacheRemovals;
 import io.concord.server.service.cache.CacheUse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The binary format of a {@link PeerMessage}: u8 format version, u8 tag, and the fields of the message:
@@ -36,6 +46,10 @@ import java.nio.charset.StandardCharsets;
  * 11 Confirmed u16 count; for each: i64 subscriber, i64 stamp
  * 12 Reported string issuer, string subject, bytes JSON of the report
  * 13 Asked   i64 id, u16 count, strings namespaces, string text
+ * 14 Forward i64 id, string issuer, string subject, i64 timeout ms, bytes batch request with one operation
+ * 15 Forwarded i64 id, bytes batch response with one outcome or none
+ * 16 Delayed i64 subscriber
+ * 17 Noticed u16 count; for each: string namespace, bool clear, string sender, i64 count
  * </pre>
  *
  * <p>Tags from 6 on go only to members that announce their level, so the format keeps its version.
@@ -55,6 +69,10 @@ final class PeerMessageCodec {
     private static final int CONFIRMED = 11;
     private static final int REPORTED = 12;
     private static final int ASKED = 13;
+    private static final int FORWARD = 14;
+    private static final int FORWARDED = 15;
+    private static final int DELAYED = 16;
+    private static final int NOTICED = 17;
 
     private static final int APPLIED = 0;
     private static final int NOT_LEADER = 1;
@@ -105,8 +123,32 @@ final class PeerMessageCodec {
                     .list(
                             confirmed.confirmations(),
                             (to, one) -> to.i64(one.subscriber()).i64(one.stamp()));
+        } else {
+            writeOfNotices(out, message);
         }
         return out.toByteArray();
+    }
+
+    private static void writeOfNotices(ByteWriter out, PeerMessage message) {
+        if (message instanceof PeerMessage.Forward forward) {
+            EntryFormat.writeAuthor(out.u8(FORWARD).i64(forward.id()), forward.author())
+                    .i64(forward.timeoutMillis())
+                    .bytes(BatchCodec.encode(new BatchRequest(List.of(forward.request()))));
+        } else if (message instanceof PeerMessage.Forwarded answer) {
+            var replies = answer.outcome().stream().map(Reply::first).toList();
+            out.u8(FORWARDED).i64(answer.id()).bytes(BatchCodec.encode(new BatchResponse(0, replies, 0)));
+        } else if (message instanceof PeerMessage.Delayed delayed) {
+            out.u8(DELAYED).i64(delayed.subscriber());
+        } else if (message instanceof PeerMessage.Noticed noticed) {
+            out.u8(NOTICED)
+                    .list(
+                            List.copyOf(noticed.counts().entrySet()),
+                            (to, one) -> EntryFormat.writeNamespace(
+                                            to, one.getKey().namespace())
+                                    .bool(one.getKey().isClear())
+                                    .string(one.getKey().by())
+                                    .i64(one.getValue()));
+        }
     }
 
     static PeerMessage decode(byte[] bytes, int offset, int length, FormatVersions known) {
@@ -131,12 +173,40 @@ final class PeerMessageCodec {
             case ASKED ->
                 new PeerMessage.Asked(
                         new InstanceReport.Question(in.i64(), in.list(EntryFormat::readNamespace), in.string()));
+            case FORWARD -> new PeerMessage.Forward(in.i64(), EntryFormat.readAuthor(in), in.i64(), readToLeader(in));
+            case FORWARDED -> new PeerMessage.Forwarded(in.i64(), readOutcome(in));
+            case DELAYED -> new PeerMessage.Delayed(in.i64());
+            case NOTICED -> new PeerMessage.Noticed(readNoticed(in));
             case EXAMINE -> new PeerMessage.Examine(in.i64());
             case EXAMINED -> new PeerMessage.Examined(in.i64(), SelfReportFormat.read(in));
             default -> throw FormatException.unknownTag(FORMAT, tag);
         };
         in.expectEnd();
         return message;
+    }
+
+    private static BatchOperation.ToLeader readToLeader(ByteReader in) {
+        var operations = BatchCodec.decodeRequest(in.byteArray()).operations();
+        if (operations.size() == 1 && operations.get(0) instanceof BatchOperation.ToLeader request) {
+            return request;
+        }
+        throw new FormatException(FORMAT + " forwards a batch that is not one request for notices");
+    }
+
+    private static Optional<BatchOutcome> readOutcome(ByteReader in) {
+        return BatchCodec.decodeResponse(in.byteArray()).replies().stream()
+                .map(Reply::outcome)
+                .filter(BatchOutcome.class::isInstance)
+                .map(BatchOutcome.class::cast)
+                .findFirst();
+    }
+
+    private static Map<CacheRemovals.Noticed, Long> readNoticed(ByteReader in) {
+        var counts = new HashMap<CacheRemovals.Noticed, Long>();
+        for (int left = in.u16(); left > 0; left--) {
+            counts.put(new CacheRemovals.Noticed(EntryFormat.readNamespace(in), in.bool(), in.string()), in.i64());
+        }
+        return counts;
     }
 
     private static void writeReads(ByteWriter out, CacheUse.Report report) {

@@ -17,12 +17,13 @@ import io.concord.core.state.Applied;
 import io.concord.core.state.Commit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Remembers who has evicted from each cache. Every member reads that from the log, so it includes older clients. Thread-safe. */
+/** Remembers who has evicted from each cache. Every member reads that from the log, and passes on the notices that it gets. Thread-safe. */
 public final class CacheRemovals {
     /** No cached value has such a key. Deleting this range drops all local values and running loads, and no entry. */
     public static final KeyRange LOCAL_VALUES = KeyRange.prefix("#:local values");
@@ -75,9 +76,34 @@ public final class CacheRemovals {
         }
     }
 
+    /** The kind and the sender of notices. */
+    public record Noticed(Namespace namespace, boolean isClear, String by) {}
+
     // Guarded by this. The least recently used cache and the oldest row come first.
     private final Map<Namespace, List<Row>> caches = new LinkedHashMap<>(16, 0.75f, true);
     private final List<Row> tagsOfAllCaches = new ArrayList<>();
+    private Map<Noticed, Long> unshared = new HashMap<>();
+
+    /** Counts the keys or the clear in a notice that a client has sent to this member. */
+    public synchronized void noticed(Noticed notice, long count, long millis) {
+        received(Map.of(notice, count), millis);
+        if (unshared.size() < CACHES_MAX || unshared.containsKey(notice)) {
+            unshared.merge(notice, count, Long::sum);
+        }
+    }
+
+    /** Returns the counts for the other members since the last call. */
+    public synchronized Map<Noticed, Long> takeNoticed() {
+        var taken = unshared;
+        unshared = new HashMap<>();
+        return taken;
+    }
+
+    public void received(Map<Noticed, Long> counts, long millis) {
+        counts.forEach((notice, count) -> add(
+                notice.namespace(),
+                new Row(millis, notice.isClear() ? Kind.CLEAR : Kind.KEY, notice.by(), "", "", count, 0)));
+    }
 
     /** Returns the rows, newest first. The tags of local values are unknown here, so each tag evicted everywhere counts for them. */
     public synchronized List<Row> of(Namespace namespace, boolean hasLocalValues) {

@@ -7,14 +7,23 @@ import io.concord.core.command.ReplyCodec;
 import io.concord.core.doctor.MemberFacts;
 import io.concord.core.format.FormatException;
 import io.concord.core.format.FormatVersions;
+import io.concord.core.model.Author;
+import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Position;
 import io.concord.core.operation.Reply;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.server.service.MemberReport;
 import io.concord.server.service.SelfReport;
 import io.concord.server.service.Traffic;
+import io.concord.server.service.cache.CacheRemovals;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -33,6 +42,18 @@ class PeerMessageCodecTest {
             new PeerMessage.Answer(8, new Attempt.NotLeader()),
             new PeerMessage.Answer(9, new Attempt.Overloaded()),
             new PeerMessage.Answer(10, new Attempt.Lost()),
+            new PeerMessage.Forward(
+                    14,
+                    new Author("https://issuer.example", "alice"),
+                    700,
+                    new BatchOperation.Listen(3, "shop-1", new Position(5, 2, 9), List.of(), true, 0)),
+            new PeerMessage.Forwarded(14, Optional.empty()),
+            new PeerMessage.Forwarded(
+                    14,
+                    Optional.of(new BatchOutcome.News(1, Position.BEGINNING, true, 0, List.of(), Invalidated.NOTHING))),
+            new PeerMessage.Delayed(3),
+            new PeerMessage.Noticed(
+                    new HashMap<>(Map.of(new CacheRemovals.Noticed(new Namespace("prices"), false, "shop"), 7L))),
             new PeerMessage.Ping(12),
             new PeerMessage.Pong(12, 1_800_000_000_000L),
             new PeerMessage.Examine(13),

@@ -32,8 +32,8 @@ class CacheReportsTest implements CacheReports.Host {
 
     @Override
     public List<Subscriber> presentSubscribers() {
-        return List.of(
-                new Subscriber(1, SHOP, report("web-1", 0, 0).instance().clientName(5), List.of(PRICES), 0, false));
+        return List.of(new Subscriber(
+                1, SHOP, report("web-1", 0, 0).instance().clientName(5), List.of(PRICES), 0, false, true));
     }
 
     @Override

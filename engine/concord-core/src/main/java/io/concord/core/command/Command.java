@@ -137,6 +137,18 @@ public sealed interface Command {
         }
     }
 
+    /** Lets caches be shared that are direct no more. All their subscribers have confirmed the stamp, or are removed. */
+    record Share(long timeMillis, long stamp) implements Command {
+        public Share {
+            Limits.requireTime(timeMillis);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.share(this);
+        }
+    }
+
     /** One method for each type of command. */
     interface Handler<R> {
         R write(Write write);
@@ -148,5 +160,7 @@ public sealed interface Command {
         R evict(Evict evict);
 
         R dismiss(Dismiss dismiss);
+
+        R share(Share share);
     }
 }

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  *
  * <pre>
  * u8      format version: 6
- * u8      tag: 1 write, 2 tick, 3 batch, 4 tick with a share for the history, 5 evict, 6 dismiss
+ * u8      tag: 1 write, 2 tick, 3 batch, 4 tick with a share for the history, 5 evict, 6 dismiss, 7 share
  *
  * write:
  *   author       see {@link EntryFormat}
@@ -47,6 +47,9 @@ import java.util.OptionalLong;
  *
  * dismiss:
  *   i64 time, u16 count, i64 suspended subscribers, u16 count, i64 removed subscribers
+ *
+ * share:
+ *   i64 time, i64 stamp
  * </pre>
  *
  * <p>Each command has exactly one encoding, and no bytes may follow it. Golden files in the tests protect the layout.
@@ -61,6 +64,7 @@ public final class CommandCodec {
     private static final int TICK_WITH_SHARE = 4;
     private static final int EVICT = 5;
     private static final int DISMISS = 6;
+    private static final int SHARE = 7;
     private static final int TOKEN = 1;
     private static final int LEASE_PERMISSIONS = 2;
     private static final int REASON = 4;
@@ -116,6 +120,7 @@ public final class CommandCodec {
             case EVICT ->
                 new Command.Evict(in.i64(), EntryFormat.readNamespace(in), in.i64(), EntryFormat.readKeyList(in));
             case DISMISS -> new Command.Dismiss(in.i64(), in.list(ByteReader::i64), in.list(ByteReader::i64));
+            case SHARE -> new Command.Share(in.i64(), in.i64());
             case BATCH -> new Command.Batch(in.list(from -> readWrite(from, version)));
             default -> throw FormatException.unknownTag(FORMAT, tag);
         };
@@ -196,6 +201,15 @@ public final class CommandCodec {
         public ByteWriter dismiss(Command.Dismiss dismiss) {
             var out = new ByteWriter().u8(version).u8(DISMISS).i64(dismiss.timeMillis());
             return out.list(dismiss.suspended(), ByteWriter::i64).list(dismiss.removed(), ByteWriter::i64);
+        }
+
+        @Override
+        public ByteWriter share(Command.Share share) {
+            return new ByteWriter()
+                    .u8(version)
+                    .u8(SHARE)
+                    .i64(share.timeMillis())
+                    .i64(share.stamp());
         }
 
         private ByteWriter body(ByteWriter out, Command.Write write) {

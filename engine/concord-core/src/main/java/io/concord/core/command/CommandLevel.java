@@ -19,6 +19,9 @@ public final class CommandLevel {
      * new tag of an existing one, must be listed here with a level from {@link io.concord.core.format.FormatVersions}.
      */
     public static int of(Operation operation) {
+        if (operation instanceof Subscribe subscribe && subscribe.relayed()) {
+            return FormatLevel.FIFTH;
+        }
         if (operation instanceof Administration.SetMaxAge
                 || (operation instanceof Administration.FinishRestore finish && !finish.withCaches())) {
             return FormatLevel.FOURTH;
@@ -53,6 +56,9 @@ public final class CommandLevel {
      * @param levels the level of each operation: {@link #of(Operation)}, except in tests that simulate a later release
      */
     public static int of(Command command, ToIntFunction<Operation> levels) {
+        if (command instanceof Command.Share) {
+            return FormatLevel.FIFTH;
+        }
         if (command instanceof Command.Dismiss) {
             return FormatLevel.FOURTH;
         }

@@ -20,6 +20,9 @@ public final class FormatLevel {
     /** The level from which a cache's removals and limits spare the other entries of its namespace. Local caches can subscribe. */
     public static final int FOURTH = 4;
 
+    /** The level from which the leader relays the evictions of local values from its memory. */
+    public static final int FIFTH = 5;
+
     /** The highest level that fits into its field in the formats. */
     public static final int MAX = 0xFFFF;
 

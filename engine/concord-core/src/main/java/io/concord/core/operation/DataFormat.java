@@ -50,6 +50,7 @@ import java.util.function.ToIntFunction;
  * 38   38   destroy cache:      string namespace
  * 39   39   subscribe:          i64 subscriber, string client, u16 count, string namespaces
  * 43   40   invalidate:         name, optional tags, i64 since
+ * 45   41   subscribe, relayed: as subscribe
  *      19   get and touch:      name, expiry
  * </pre>
  */
@@ -83,6 +84,7 @@ public final class DataFormat {
         DESTROY_CACHE(38, 38),
         SUBSCRIBE(39, 39),
         INVALIDATE(43, 40),
+        SUBSCRIBE_RELAYED(45, 41),
         GET_AND_TOUCH(NONE, 19);
 
         private static final List<Type> ALL = List.of(values());
@@ -171,7 +173,9 @@ public final class DataFormat {
                 yield new DataOperation.Fill(readPut(in, in.bool()), stamp);
             }
             case HOLD -> LoanFormat.readHold(in);
-            case SUBSCRIBE -> new Subscribe(in.i64(), in.string(), in.list(EntryFormat::readNamespace));
+            case SUBSCRIBE, SUBSCRIBE_RELAYED ->
+                new Subscribe(
+                        in.i64(), in.string(), in.list(EntryFormat::readNamespace), type == Type.SUBSCRIBE_RELAYED);
             case INVALIDATE ->
                 new DataOperation.Invalidate(
                         EntryFormat.readName(in), in.bool() ? TagsFormat.read(in) : Tags.NONE, in.i64());
@@ -255,7 +259,7 @@ public final class DataFormat {
 
         @Override
         public ByteWriter subscribe(Subscribe subscribe) {
-            return head.apply(Type.SUBSCRIBE)
+            return head.apply(subscribe.relayed() ? Type.SUBSCRIBE_RELAYED : Type.SUBSCRIBE)
                     .i64(subscribe.subscriber())
                     .string(subscribe.client())
                     .list(subscribe.namespaces(), EntryFormat::writeNamespace);

@@ -10,18 +10,27 @@ import java.util.List;
  * @param subscriber the id from the answer to the first request; {@link #JOIN} for that request
  * @param client names the client for operators, and is unique to it
  * @param namespaces are added to the earlier ones; without any, the subscriber leaves
+ * @param relayed whether the client takes notices. It then also creates the missing namespaces. Only the first request decides
  */
-public record Subscribe(long subscriber, String client, List<Namespace> namespaces) implements DataOperation.Change {
+public record Subscribe(long subscriber, String client, List<Namespace> namespaces, boolean relayed)
+        implements DataOperation.Change {
     public static final long JOIN = 0;
 
     /** An active subscriber may answer from its memory for this long after it has sent a renewal. */
     public static final long LEASE_MILLIS = 2_000;
 
+    /** The limit of one request, and of a subscriber that takes no notices. */
     public static final int NAMESPACES_MAX = 1_000;
+
+    public static final int RELAYED_NAMESPACES_MAX = 25_000;
 
     public Subscribe {
         namespaces = List.copyOf(namespaces);
         requireLimits(client, namespaces);
+    }
+
+    public Subscribe(long subscriber, String client, List<Namespace> namespaces) {
+        this(subscriber, client, namespaces, false);
     }
 
     public static void requireLimits(String client, List<Namespace> namespaces) {

@@ -56,6 +56,12 @@ final class CommandApplier implements Command.Handler<Transition> {
         }
         var draft = new Draft(before, momentOf(write));
         var outcome = OperationApplier.apply(write.operation(), draft);
+        if (!draft.entries().invalidations().unlogged().isEmpty()) {
+            var leaving = new Draft(before, momentOf(write));
+            draft.entries().invalidations().unlogged().forEach(leaving.entries().invalidations()::leave);
+            return finished(
+                    leaving, before.state().requests(), before.timeMillis(), new Refusal.Recalling(before.revision()));
+        }
         var decided = outcome instanceof Refusal || !draft.entries().gate().isOpen()
                 ? new Draft(before, momentOf(write))
                 : draft;
@@ -70,6 +76,7 @@ final class CommandApplier implements Command.Handler<Transition> {
         }
         if (decided.entries().formatLevel() >= FormatLevel.FOURTH) {
             decided.entries().invalidations().ofLocalValues(write.operation(), outcome);
+            new ModeApplier(decided).afterEviction(write.operation());
         }
         var requests = write.operation() instanceof Hold
                 ? before.state().requests()
@@ -160,6 +167,13 @@ final class CommandApplier implements Command.Handler<Transition> {
     public Transition dismiss(Command.Dismiss dismiss) {
         var draft = ownDraft();
         new SubscriberApplier(draft).dismiss(dismiss);
+        return finished(draft, before.state().requests(), before.timeMillis(), new Ticked(draft.revision(), false));
+    }
+
+    @Override
+    public Transition share(Command.Share share) {
+        var draft = ownDraft();
+        new ModeApplier(draft).finishLeaving(share.stamp());
         return finished(draft, before.state().requests(), before.timeMillis(), new Ticked(draft.revision(), false));
     }
 

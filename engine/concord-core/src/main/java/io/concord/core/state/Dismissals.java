@@ -27,9 +27,15 @@ public final class Dismissals {
      *
      * @param stamp the highest confirmed stamp
      * @param count changes with each request
+     * @param notice the highest confirmed number of a notice; only the leader knows it
+     * @param noticeDue the number of the last notice for the subscriber
      */
-    public record Heard(long stamp, long count) {
+    public record Heard(long stamp, long count, long notice, long noticeDue) {
         public static final Heard NEVER = new Heard(0, 0);
+
+        public Heard(long stamp, long count) {
+            this(stamp, count, 0, 0);
+        }
     }
 
     private Map<Long, Timers> timers = new TreeMap<>();
@@ -76,6 +82,7 @@ public final class Dismissals {
         private long count = -1;
         private long silentMillis;
         private long owedStamp;
+        private long owedNotice;
         private long owingMillis;
         private boolean wasSuspended;
         private long suspendedMillis;
@@ -83,10 +90,11 @@ public final class Dismissals {
         void advance(Subscriptions all, Subscriber subscriber, Heard heard, long stepMillis) {
             silentMillis = heard.count() == count ? silentMillis + stepMillis : 0;
             count = heard.count();
-            if (heard.stamp() < owedStamp) {
+            if (heard.stamp() < owedStamp || heard.notice() < owedNotice) {
                 owingMillis += stepMillis;
             } else {
-                owedStamp = all.owes(subscriber, heard.stamp()) ? all.newestStamp(subscriber.namespaces()) : 0;
+                owedStamp = all.owed(subscriber, heard.stamp());
+                owedNotice = heard.noticeDue();
                 owingMillis = 0;
             }
             suspendedMillis += wasSuspended ? stepMillis : 0;

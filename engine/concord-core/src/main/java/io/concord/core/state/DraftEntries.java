@@ -38,7 +38,7 @@ final class DraftEntries {
         this.before = before;
         this.moment = moment;
         this.contents = before.contents();
-        this.invalidations = new DraftInvalidations(before.invalidations());
+        this.invalidations = new DraftInvalidations(before.invalidations(), moment.timeMillis());
         this.gate = new LoanGate(before.loans(), before.bounds());
     }
 
@@ -61,7 +61,7 @@ final class DraftEntries {
     /** Replaces all entries without a commit. */
     void restore(Contents restored) {
         contents = restored;
-        invalidations.restore();
+        invalidations.restore(restored);
         gate.replacesAll();
     }
 
@@ -100,7 +100,7 @@ final class DraftEntries {
     /** Creates or replaces an entry. The namespace must exist. */
     Entry put(EntryName at, Value value, Tags tags, Lifetime lifetime) {
         var previous = get(at);
-        invalidations.ofKey(at.namespace(), at.key());
+        invalidations.ofPut(at.namespace(), at.key());
         gate.changes(at.namespace(), at.key());
         long revision = nextRevision();
         var space = space(at.namespace());

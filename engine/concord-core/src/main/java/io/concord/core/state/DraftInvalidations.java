@@ -13,17 +13,22 @@ import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The {@link Invalidations} that one command is changing, and the subscribers for which its writer must wait. Only {@link CacheKeys}
  * and tags make it wait, so locks and configuration in the namespace of a cache do not.
  */
 final class DraftInvalidations {
+    private final long timeMillis;
+    private final Set<Namespace> unlogged = new TreeSet<>();
     private final Invalidations before;
     private Invalidations current;
     private Optional<Invalidation> awaited = Optional.empty();
 
-    DraftInvalidations(Invalidations before) {
+    DraftInvalidations(Invalidations before, long timeMillis) {
+        this.timeMillis = timeMillis;
         this.before = before;
         this.current = before;
     }
@@ -36,13 +41,64 @@ final class DraftInvalidations {
         return awaited;
     }
 
+    /** Takes back the invalidations, but not the note of a shared use. */
     void discard() {
-        current = before;
+        current = before.with(current.modes());
         awaited = Optional.empty();
     }
 
     void replace(Subscribers others) {
         current = current.with(others);
+    }
+
+    void replace(CacheModes others) {
+        current = current.with(others);
+    }
+
+    /** Notes a use of a cache that would miss notices. If the cache is not logged, the draft must be discarded. */
+    void share(Namespace namespace) {
+        if (!current.modes().isLogged(namespace)) {
+            unlogged.add(namespace);
+        } else if (current.covers(namespace)) {
+            replace(current.modes().shared(namespace, timeMillis));
+        }
+    }
+
+    void ofPut(Namespace namespace, Key key) {
+        ofKey(namespace, key);
+        if (!current.modes().isLogged(namespace)
+                && (CacheKeys.contains(key) || key.text().startsWith(CacheKeys.MARK_PREFIX))) {
+            unlogged.add(namespace);
+        }
+    }
+
+    /** Returns the caches that must be logged before this draft can be applied. */
+    Set<Namespace> unlogged() {
+        return unlogged;
+    }
+
+    /** Ends the direct mode of a cache. The writers among its subscribers must confirm that, before it can be shared. */
+    void leave(Namespace namespace) {
+        if (current.modes().isDirect(namespace)) {
+            ofMode(namespace);
+            replace(current.modes().unlogged(namespace, current.stamp()).shared(namespace, timeMillis));
+            if (!current.subscribers().has(namespace)) {
+                log(namespace);
+            }
+        }
+    }
+
+    /** Invalidates all keys, because the log lacks the notices. */
+    void log(Namespace namespace) {
+        current = current.with(current.modes().logged(namespace)).ofAll(namespace);
+    }
+
+    void ofMode(Namespace namespace) {
+        current = current.of(namespace, Invalidated.MODE_SET);
+    }
+
+    void openUnused(Namespace namespace) {
+        current = current.openedUnused(namespace);
     }
 
     void open(Namespace namespace) {
@@ -55,7 +111,12 @@ final class DraftInvalidations {
     }
 
     /** Clears the subscribed caches. Clients must open the other ones again. */
-    void restore() {
+    void restore(Contents restored) {
+        for (var space : restored.spaces()) {
+            if (!space.getValue().entries().isEmpty()) {
+                leave(space.getKey());
+            }
+        }
         current.caches().forEach(cache -> destroy(cache.getKey()));
     }
 

@@ -17,7 +17,8 @@ final class HistoryFrames {
     private HistoryFrames() {}
 
     static void write(History history, int version, Sink sink) throws IOException {
-        int levelMax = version > SNAPSHOT_VERSION ? FormatLevel.FOURTH : FormatLevel.HISTORY;
+        int withoutModes = version > SNAPSHOT_VERSION ? FormatLevel.FOURTH : FormatLevel.HISTORY;
+        int levelMax = version >= SnapshotFormat.FIRST_VERSION_WITH_MODES ? FormatLevel.FIFTH : withoutModes;
         var policies = history.policies().ascending();
         sink.write(new ByteWriter()
                 .u8(Math.min(history.level(), levelMax) - FormatLevel.FIRST)
@@ -40,7 +41,7 @@ final class HistoryFrames {
         int changes = head.i32();
         head.expectEnd();
         SnapshotInput.require(
-                empty.level() <= FormatLevel.FOURTH && empty.bytesMax() > 0 && policies >= 0,
+                empty.level() <= FormatLevel.FIFTH && empty.bytesMax() > 0 && policies >= 0,
                 "an invalid head of the history");
         var retention = new Retention(empty);
         for (int i = 0; i < policies; i++) {

@@ -5,9 +5,11 @@ import io.concord.core.format.ByteWriter;
 import io.concord.core.model.Namespace;
 import io.concord.core.wire.EntryFormat;
 import java.io.IOException;
+import java.util.List;
+import java.util.TreeSet;
 
 /** The frames of the {@link Invalidations} in a snapshot, see {@link SnapshotFormat}. */
-record InvalidationFrames(boolean hasSubscribers) {
+record InvalidationFrames(boolean hasSubscribers, boolean hasModes) {
     void write(Invalidations all, HistoryFrames.Sink out) throws IOException {
         out.write(write(new ByteWriter().i64(all.stamp()).u16(all.caches().size()), all.everywhere()));
         for (var cache : all.caches()) {
@@ -21,6 +23,16 @@ record InvalidationFrames(boolean hasSubscribers) {
                 out.write(write(byId.getValue()));
             }
         }
+        if (hasModes) {
+            var modes = all.modes();
+            out.write(write(write(new ByteWriter().i64(modes.closedStamp()), modes.unlogged()), modes.sharedMillis()));
+        }
+    }
+
+    private static ByteWriter write(ByteWriter out, PersistentMap<Namespace, Long> numbers) {
+        out.u16(numbers.size());
+        numbers.forEach(one -> EntryFormat.writeNamespace(out, one.getKey()).i64(one.getValue()));
+        return out;
     }
 
     private ByteWriter write(ByteWriter out, InvalidationTable table) {
@@ -31,10 +43,11 @@ record InvalidationFrames(boolean hasSubscribers) {
         return out;
     }
 
-    private static ByteWriter write(Subscriber subscriber) {
+    private ByteWriter write(Subscriber subscriber) {
         var out = EntryFormat.writeAuthor(new ByteWriter().i64(subscriber.id()), subscriber.author());
         out.string(subscriber.client()).list(subscriber.namespaces(), EntryFormat::writeNamespace);
-        return out.i64(subscriber.joinedStamp()).bool(subscriber.suspended());
+        out.i64(subscriber.joinedStamp()).bool(subscriber.suspended());
+        return hasModes ? out.bool(subscriber.relayed()) : out;
     }
 
     Invalidations read(SnapshotInput in) throws IOException {
@@ -48,7 +61,20 @@ record InvalidationFrames(boolean hasSubscribers) {
             var frame = in.frame();
             caches = caches.put(EntryFormat.readNamespace(frame), readTable(frame));
         }
-        return new Invalidations(stamp, caches, everywhere, hasSubscribers ? readSubscribers(in) : Subscribers.NONE);
+        var subscribers = hasSubscribers ? readSubscribers(in) : Subscribers.NONE;
+        var modes = hasModes ? in.read(InvalidationFrames::readModes) : CacheModes.OFF;
+        return Invalidations.of(stamp, caches, everywhere, subscribers, modes);
+    }
+
+    private static CacheModes readModes(ByteReader in) {
+        var modes = CacheModes.since(in.i64());
+        for (int left = in.u16(); left > 0; left--) {
+            modes = modes.unlogged(EntryFormat.readNamespace(in), in.i64());
+        }
+        for (int left = in.u16(); left > 0; left--) {
+            modes = modes.shared(EntryFormat.readNamespace(in), in.i64());
+        }
+        return modes;
     }
 
     /** Reads the rest of a frame. */
@@ -62,17 +88,19 @@ record InvalidationFrames(boolean hasSubscribers) {
         return table;
     }
 
-    private static Subscribers readSubscribers(SnapshotInput frames) throws IOException {
+    private Subscribers readSubscribers(SnapshotInput frames) throws IOException {
         var head = frames.frame();
         var all = Subscribers.after(head.i64());
         for (int left = head.u16(); left > 0; left--) {
-            all = all.with(frames.read(in -> new Subscriber(
+            var one = frames.read(in -> new Subscriber(
                     in.i64(),
                     EntryFormat.readAuthor(in),
                     in.string(),
-                    in.list(EntryFormat::readNamespace),
+                    List.copyOf(new TreeSet<>(in.list(EntryFormat::readNamespace))),
                     in.i64(),
-                    in.bool())));
+                    in.bool(),
+                    hasModes && in.bool()));
+            all = all.with(one, one.namespaces());
         }
         head.expectEnd();
         return all;

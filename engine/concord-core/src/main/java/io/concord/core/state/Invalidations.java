@@ -15,20 +15,36 @@ import java.util.Optional;
  * @param caches the namespaces that were opened as caches
  * @param everywhere the tags that were invalidated in all namespaces
  * @param subscribers each of their namespaces is among the caches, even if it does not exist
+ * @param byNewest the caches by the stamp of their last invalidation. It may lack those that have had none
  */
 record Invalidations(
         long stamp,
         PersistentMap<Namespace, InvalidationTable> caches,
         InvalidationTable everywhere,
-        Subscribers subscribers) {
+        Subscribers subscribers,
+        CacheModes modes,
+        PersistentMap<Long, Namespace> byNewest) {
     static final Invalidations NONE =
-            new Invalidations(1, PersistentMap.empty(), InvalidationTable.at(0), Subscribers.NONE);
+            of(1, PersistentMap.empty(), InvalidationTable.at(0), Subscribers.NONE, CacheModes.OFF);
 
     /** A table keeps this many fingerprints. Beyond that it forgets the older half, and refuses loads that began before. */
     static final int KEPT_MAX = 4_096;
 
     /** With many caches, each table keeps only its part of this number. That is about 20 MB. */
     private static final int KEPT_IN_ALL = 1 << 18;
+
+    static Invalidations of(
+            long stamp,
+            PersistentMap<Namespace, InvalidationTable> caches,
+            InvalidationTable everywhere,
+            Subscribers subscribers,
+            CacheModes modes) {
+        var byNewest = PersistentMap.<Long, Namespace>empty();
+        for (var cache : caches) {
+            byNewest = byNewest.put(cache.getValue().newestStamp(), cache.getKey());
+        }
+        return new Invalidations(stamp, caches, everywhere, subscribers, modes, byNewest);
+    }
 
     boolean covers(Namespace namespace) {
         return caches.get(namespace) != null;
@@ -60,10 +76,25 @@ record Invalidations(
         return covers(namespace) ? this : with(namespace, InvalidationTable.at(stamp + 1));
     }
 
+    /** Begins to cover a namespace that does not exist, as a direct cache. Loads that began earlier stay valid. */
+    Invalidations openedUnused(Namespace namespace) {
+        var table = InvalidationTable.at(modes.closedStamp());
+        return new Invalidations(
+                stamp, caches.put(namespace, table), everywhere, subscribers, modes.direct(namespace), byNewest);
+    }
+
     Invalidations destroyed(Namespace namespace) {
-        return subscribers.has(namespace)
-                ? ofAll(namespace)
-                : new Invalidations(stamp, caches.remove(namespace), everywhere, subscribers);
+        var table = caches.get(namespace);
+        if (table == null || subscribers.has(namespace)) {
+            return ofAll(namespace);
+        }
+        return new Invalidations(
+                modes.areOn() ? stamp + 1 : stamp,
+                caches.remove(namespace),
+                everywhere,
+                subscribers,
+                modes.areOn() ? modes.closed(namespace, stamp + 1) : modes,
+                byNewest.remove(table.newestStamp()));
     }
 
     Invalidations ofAll(Namespace namespace) {
@@ -75,13 +106,15 @@ record Invalidations(
         if (namespace.isPresent()) {
             return of(namespace.get(), tag.fingerprint());
         }
-        return caches.isEmpty()
+        return caches.isEmpty() && !modes.areOn()
                 ? this
                 : new Invalidations(
                         stamp + 1,
                         caches,
                         everywhere.with((long) tag.fingerprint(), stamp + 1).within(KEPT_MAX),
-                        subscribers);
+                        subscribers,
+                        modes,
+                        byNewest);
     }
 
     Invalidations of(Namespace namespace, long slot) {
@@ -92,10 +125,28 @@ record Invalidations(
     }
 
     Invalidations with(Subscribers others) {
-        return new Invalidations(stamp, caches, everywhere, others);
+        return new Invalidations(stamp, caches, everywhere, others, modes, byNewest);
+    }
+
+    Invalidations with(CacheModes others) {
+        return new Invalidations(stamp, caches, everywhere, subscribers, others, byNewest);
+    }
+
+    /** Reaches format level 5. It takes a stamp of its own if caches exist, which {@link #byNewest} must tell from new ones. */
+    Invalidations withModes() {
+        long closed = caches.isEmpty() ? stamp : stamp + 1;
+        return new Invalidations(closed, caches, everywhere, subscribers, CacheModes.since(closed), byNewest);
     }
 
     private Invalidations with(Namespace namespace, InvalidationTable table) {
-        return new Invalidations(stamp + 1, caches.put(namespace, table), everywhere, subscribers);
+        var before = caches.get(namespace);
+        var others = before == null ? byNewest : byNewest.remove(before.newestStamp());
+        return new Invalidations(
+                stamp + 1,
+                caches.put(namespace, table),
+                everywhere,
+                subscribers,
+                modes,
+                others.put(stamp + 1, namespace));
     }
 }

@@ -49,7 +49,7 @@ public final class Keyspace {
      * because the history begins there, or rules change.
      */
     public void reach(int formatLevel) {
-        int level = Math.min(formatLevel, FormatLevel.FOURTH);
+        int level = Math.min(formatLevel, FormatLevel.FIFTH);
         if (level > view.state().history().level()) {
             view = new KeyspaceView(view.state().withHistory(level));
         }

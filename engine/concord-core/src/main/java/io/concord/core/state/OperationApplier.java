@@ -77,6 +77,7 @@ final class OperationApplier extends StepApplier {
     @Override
     public Outcome openCache(DataOperation.OpenCache open) {
         draft.entries().invalidations().open(open.namespace());
+        draft.entries().invalidations().share(open.namespace());
         return configure(open.namespace(), found -> {
             var before = found.eviction();
             return found.with(new EvictionSettings(

@@ -19,11 +19,11 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The binary format of a snapshot. Numbers are big-endian; a string is a u16 length and UTF-8; bytes are an i32 length and the
- * bytes; a frame is an i32 length and its content. Version 7:
+ * bytes; a frame is an i32 length and its content. Version 8:
  *
  * <pre>
  * 8 bytes  magic: CNCDSNAP
- * u8       format version: 7
+ * u8       format version: 8
  * frame    header: i64 revision, i64 clock ms, i64 time ms, i64 forgotten up to ms (-1 none), i64 last lease id,
  *            i64 oldest revision of the recent commits, i32 requests, i32 leases, i32 namespaces, i32 commits,
  *            i64 last revocation id, i32 revocations, i64 revision of the rules, i32 rules, i32 tokens,
@@ -55,13 +55,14 @@ import java.nio.charset.StandardCharsets;
  *   frame    for each cache, by ascending name: string name, table.
  *            A table is: i64 stamp of all keys, u16 count of (i64 slot, i64 stamp)
  * frame    subscribers: i64 last id, u16 count; followed by
- *   frame    for each: i64 id, author, string client, u16 count, string namespaces, i64 joined stamp, bool suspended
+ *   frame    for each: i64 id, author, string client, u16 count, string namespaces, i64 joined stamp, bool suspended, bool relayed
+ * frame    modes: i64 closed stamp, u16 count of (string name, i64 stamp of leaving or 0), u16 count of (string name, i64 shared ms)
  * frames   loans, see {@link LoanFrames}
  * i32      CRC32C (RFC 3720) of all bytes before it
  * </pre>
  *
  * <p>{@link EntryFormat} describes entries, authors and settings, and {@link OutcomeFormat} describes outcomes. Each state has
- * exactly one snapshot, so the SHA-256 of the snapshot is the digest of the state. Version 6 has no subscribers, no maximum age, i32 slots,
+ * exactly one snapshot, so the SHA-256 of the snapshot is the digest of the state. Version 7 has no modes and no relayed subscribers. Version 6 has no subscribers, no maximum age, i32 slots,
  * and only the outcome of a reply. Version 5 has nothing about
  * caches, and version 4 no frames of the history either. Earlier versions were never released and cannot be read.
  */
@@ -71,6 +72,7 @@ final class SnapshotFormat {
 
     static final int FIRST_VERSION_WITH_CACHES = 6;
     static final int FIRST_VERSION_WITH_SUBSCRIBERS = 7;
+    static final int FIRST_VERSION_WITH_MODES = 8;
 
     private static final int HEAD_BYTES_MAX = 64 * 1024;
 

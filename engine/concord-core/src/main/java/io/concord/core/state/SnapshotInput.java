@@ -42,6 +42,10 @@ final class SnapshotInput {
         return version >= SnapshotFormat.FIRST_VERSION_WITH_SUBSCRIBERS;
     }
 
+    boolean hasModes() {
+        return version >= SnapshotFormat.FIRST_VERSION_WITH_MODES;
+    }
+
     /** Reads a frame that has exactly this content. */
     <T> T read(Function<ByteReader, T> content) throws IOException {
         var frame = frame();

@@ -58,7 +58,9 @@ final class SnapshotReader {
                         restore.with(HistoryFrames.read(in, restore.head().revision())));
             }
         }
-        var invalidations = in.hasCaches() ? new InvalidationFrames(in.hasSubscribers()).read(in) : Invalidations.NONE;
+        var invalidations = in.hasCaches()
+                ? new InvalidationFrames(in.hasSubscribers(), in.hasModes()).read(in)
+                : Invalidations.NONE;
         var loans = in.hasCaches() ? LoanFrames.read(in) : Loans.NONE;
         in.readTrailer();
         return new State(

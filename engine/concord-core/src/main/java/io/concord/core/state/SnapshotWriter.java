@@ -82,7 +82,8 @@ final class SnapshotWriter {
             }
         }
         if (version >= SnapshotFormat.FIRST_VERSION_WITH_CACHES) {
-            new InvalidationFrames(hasSubscribers).write(state.invalidations(), this::writeFrame);
+            new InvalidationFrames(hasSubscribers, version >= SnapshotFormat.FIRST_VERSION_WITH_MODES)
+                    .write(state.invalidations(), this::writeFrame);
             LoanFrames.write(state.loans(), this::writeFrame);
         }
         writeInt((int) out.getChecksum().getValue());

@@ -1,6 +1,7 @@
 package io.concord.core.state;
 
 import io.concord.core.access.Rules;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.history.HistoryPolicy;
 import io.concord.core.history.Point;
 
@@ -67,17 +68,18 @@ record State(
 
     /** Returns the same state at a later wall-clock time. */
     State at(long laterClockMillis) {
-        return with(history, laterClockMillis);
+        return with(history, laterClockMillis, invalidations);
     }
 
     /** Returns the same state with the default policies, whose history begins now. */
     State withHistory(int level) {
         var now = revision == 0 ? Point.BEGINNING : new Point(revision, clockMillis);
         var started = history.isStarted() ? history : History.of(HistoryPolicy.DEFAULTS, now, history.bytesMax());
-        return with(started.at(level), clockMillis);
+        return with(
+                started.at(level), clockMillis, level < FormatLevel.FIFTH ? invalidations : invalidations.withModes());
     }
 
-    private State with(History otherHistory, long laterClockMillis) {
+    private State with(History otherHistory, long laterClockMillis, Invalidations others) {
         return new State(
                 contents,
                 leases,
@@ -91,7 +93,7 @@ record State(
                 laterClockMillis,
                 timeMillis,
                 restores,
-                invalidations,
+                others,
                 loans);
     }
 }

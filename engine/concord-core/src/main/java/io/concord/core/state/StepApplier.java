@@ -64,6 +64,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
             return new Refusal.NamespaceMissing(
                     draft.revisionBefore(), fill.at().namespace());
         }
+        draft.entries().invalidations().share(fill.at().namespace());
         if (!before.isValidSince(fill.stamp(), fill.at(), fill.put().tags())) {
             return failed(draft.entries().get(fill.at()), fill.returning());
         }

@@ -5,7 +5,6 @@ import io.concord.core.model.Namespace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.TreeSet;
 
 /**
  * A client with local caches. The writers of its namespaces wait for its confirmation.
@@ -14,24 +13,32 @@ import java.util.TreeSet;
  * @param namespaces ascending; they only grow
  * @param joinedStamp needs no confirmation, because the first lease comes with all earlier invalidations
  * @param suspended whether it gets no lease any more; that is final
+ * @param relayed whether it takes notices
  */
 public record Subscriber(
-        long id, Author author, String client, List<Namespace> namespaces, long joinedStamp, boolean suspended) {
+        long id,
+        Author author,
+        String client,
+        List<Namespace> namespaces,
+        long joinedStamp,
+        boolean suspended,
+        boolean relayed) {
     public Subscriber {
-        namespaces = List.copyOf(new TreeSet<>(namespaces));
+        namespaces = List.copyOf(namespaces);
     }
 
     public boolean has(Namespace namespace) {
         return Collections.binarySearch(namespaces, namespace) >= 0;
     }
 
+    /** @param more namespaces that it lacks, each once */
     Subscriber with(List<Namespace> more) {
         var all = new ArrayList<>(namespaces);
-        all.addAll(more);
-        return new Subscriber(id, author, client, all, joinedStamp, suspended);
+        more.forEach(added -> all.add(-1 - Collections.binarySearch(all, added), added));
+        return new Subscriber(id, author, client, all, joinedStamp, suspended, relayed);
     }
 
     Subscriber asSuspended() {
-        return new Subscriber(id, author, client, namespaces, joinedStamp, true);
+        return new Subscriber(id, author, client, namespaces, joinedStamp, true, relayed);
     }
 }

@@ -2,6 +2,8 @@ package io.concord.core.state;
 
 import io.concord.core.command.Command;
 import io.concord.core.model.Limits;
+import io.concord.core.model.Namespace;
+import io.concord.core.model.NamespaceSettings;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Subscribe;
 import java.util.List;
@@ -13,6 +15,11 @@ final class SubscriberApplier {
 
     /** Subscribed namespaces need not exist, so their number needs a limit of its own. */
     private static final int CACHES_MAX = 2 * Limits.NAMESPACES_MAX;
+
+    /** From format level 5 on. A snapshot counts the caches in 16 bits. */
+    private static final int RELAYED_CACHES_MAX = 2 * Subscribe.RELAYED_NAMESPACES_MAX;
+
+    private static final int SUBSCRIPTIONS_MAX = SUBSCRIBERS_MAX * Subscribe.NAMESPACES_MAX;
 
     private final Draft draft;
     private final DraftInvalidations invalidations;
@@ -34,15 +41,46 @@ final class SubscriberApplier {
             remove(known);
             return DataOutcome.Subscribed.NONE;
         }
-        var grown = known.with(request.namespaces());
-        if (known.suspended()
-                || grown.namespaces().size() > Subscribe.NAMESPACES_MAX
-                || invalidations.current().caches().size() > CACHES_MAX) {
+        var added = request.namespaces().stream()
+                .filter(namespace -> !known.has(namespace))
+                .distinct()
+                .toList();
+        if (known.suspended() || !hasRoom(known, added.size())) {
             return DataOutcome.Subscribed.NONE;
         }
-        request.namespaces().forEach(invalidations::open);
-        invalidations.replace(subscribers().with(grown));
-        return grown.id();
+        invalidations.replace(subscribers().with(known.with(added), added));
+        request.namespaces().forEach(known.relayed() ? this::openRelayed : this::openLogged);
+        return known.id();
+    }
+
+    private boolean hasRoom(Subscriber subscriber, int added) {
+        int own = subscriber.namespaces().size() + added;
+        int caches = invalidations.current().caches().size();
+        return subscriber.relayed()
+                ? own <= Subscribe.RELAYED_NAMESPACES_MAX
+                        && caches <= RELAYED_CACHES_MAX
+                        && subscribers().size() + added <= SUBSCRIPTIONS_MAX
+                : own <= Subscribe.NAMESPACES_MAX
+                        && caches <= (invalidations.current().modes().areOn() ? RELAYED_CACHES_MAX : CACHES_MAX);
+    }
+
+    private void openLogged(Namespace namespace) {
+        invalidations.open(namespace);
+        invalidations.share(namespace);
+    }
+
+    /** Local values work without a namespace, so they leave half of the namespaces to others. */
+    private void openRelayed(Namespace namespace) {
+        boolean exists = draft.contents().space(namespace) != null;
+        if (!exists && draft.contents().spaces().size() < Limits.NAMESPACES_MAX / 2) {
+            draft.entries().create(namespace, Space.empty(NamespaceSettings.NONE));
+        }
+        if (exists || invalidations.current().covers(namespace)) {
+            invalidations.open(namespace);
+            new ModeApplier(draft).enterIfUnshared(namespace);
+        } else {
+            invalidations.openUnused(namespace);
+        }
     }
 
     private @Nullable Subscriber joining(Subscribe request) {
@@ -53,7 +91,8 @@ final class SubscriberApplier {
                         request.client(),
                         List.of(),
                         draft.before().stamp(),
-                        false)
+                        false,
+                        request.relayed())
                 : null;
     }
 
@@ -67,7 +106,7 @@ final class SubscriberApplier {
         for (long id : dismiss.suspended()) {
             var known = subscribers().byId().get(id);
             if (known != null) {
-                invalidations.replace(subscribers().with(known.asSuspended()));
+                invalidations.replace(subscribers().with(known.asSuspended(), List.of()));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.concord.core.state;
 
 import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,20 +28,39 @@ record Subscribers(long lastId, PersistentMap<Long, Subscriber> byId, Persistent
         return found != null && found.author().equals(author) && found.client().equals(client) ? found : null;
     }
 
-    Subscribers with(Subscriber subscriber) {
+    /** Returns whether all subscribers of a namespace take notices. */
+    boolean areRelayed(Namespace namespace) {
+        for (var one : byId) {
+            if (!one.getValue().relayed() && one.getValue().has(namespace)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the sum of the subscribers' namespaces. */
+    long size() {
+        long size = 0;
+        for (var one : byId) {
+            size += one.getValue().namespaces().size();
+        }
+        return size;
+    }
+
+    /** @param added the namespaces that the subscriber did not have before */
+    Subscribers with(Subscriber subscriber, List<Namespace> added) {
         long id = subscriber.id();
-        return new Subscribers(
-                Math.max(lastId, id), byId.put(id, subscriber), without(id).counted(subscriber, 1));
+        return new Subscribers(Math.max(lastId, id), byId.put(id, subscriber), counted(added, 1));
     }
 
     Subscribers without(long id) {
         var known = byId.get(id);
-        return known == null ? this : new Subscribers(lastId, byId.remove(id), counted(known, -1));
+        return known == null ? this : new Subscribers(lastId, byId.remove(id), counted(known.namespaces(), -1));
     }
 
-    private PersistentMap<Namespace, Integer> counted(Subscriber subscriber, int delta) {
+    private PersistentMap<Namespace, Integer> counted(List<Namespace> namespaces, int delta) {
         var all = counts;
-        for (var namespace : subscriber.namespaces()) {
+        for (var namespace : namespaces) {
             int count = Objects.requireNonNullElse(all.get(namespace), 0) + delta;
             all = count == 0 ? all.remove(namespace) : all.put(namespace, count);
         }

@@ -7,14 +7,19 @@ import io.concord.core.operation.Invalidation;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.LongUnaryOperator;
 
 /** Answers the questions about local caches from one {@link KeyspaceView}. Confirmations are not in the state, so callers supply them. */
 public final class Subscriptions {
     /** Bounds the caches in one answer to about 100 KB. */
-    private static final int SLOTS_MAX = 2 * Invalidations.KEPT_MAX;
+    public static final int SLOTS_MAX = 2 * Invalidations.KEPT_MAX;
+
+    private static final Invalidated CLOSED = new Invalidated(Invalidated.CLOSED, List.of());
 
     private final long revision;
     private final Contents contents;
@@ -46,27 +51,68 @@ public final class Subscriptions {
         return Optional.ofNullable(invalidations.subscribers().find(request.subscriber(), author, request.client()));
     }
 
-    public BatchOutcome.Changed changes(BatchOperation.Changes request, Author author) {
-        var caches = new ArrayList<Invalidated>();
+    /** Returns the subscriber for which a request may confirm. */
+    public Optional<Subscriber> find(BatchOperation.Listen request, Author author) {
+        return Optional.ofNullable(invalidations.subscribers().find(request.subscriber(), author, request.client()))
+                .filter(Subscriber::relayed);
+    }
+
+    public long revision() {
+        return revision;
+    }
+
+    public long stamp() {
+        return invalidations.stamp();
+    }
+
+    public List<Namespace> caches() {
+        var all = new ArrayList<Namespace>();
+        invalidations.caches().forEach(cache -> all.add(cache.getKey()));
+        return all;
+    }
+
+    public boolean isOpen(Namespace cache) {
+        return invalidations.covers(cache);
+    }
+
+    /** Returns whether the writers of a cache may evict with notices. */
+    public boolean isDirect(Namespace cache) {
+        return invalidations.modes().isDirect(cache);
+    }
+
+    /** Passes on the log's invalidations of each cache after a stamp. */
+    public void logged(Collection<Namespace> caches, long seen, BiConsumer<Namespace, Invalidated> found) {
         int slotsLeft = SLOTS_MAX;
-        for (var namespace : request.namespaces()) {
+        for (var namespace : caches) {
             var table = invalidations.caches().get(namespace);
-            var cache = table == null
-                    ? new Invalidated(Invalidated.CLOSED, List.of())
-                    : table.after(request.seen(), slotsLeft);
+            var cache = table == null ? CLOSED : table.after(seen, slotsLeft);
             slotsLeft -= cache.slots().size();
             var space = contents.space(namespace);
-            caches.add(new Invalidated(
-                    cache.all(),
-                    cache.slots(),
-                    space == null ? 0 : space.eviction().maxAgeMillis()));
+            found.accept(
+                    namespace,
+                    new Invalidated(
+                            cache.all(),
+                            cache.slots(),
+                            space == null ? 0 : space.eviction().maxAgeMillis()));
         }
+    }
+
+    public Invalidated tags(long seen) {
+        return invalidations.everywhere().after(seen, SLOTS_MAX);
+    }
+
+    /** A cache that is not logged counts as closed, because the answer lacks the notices. */
+    public BatchOutcome.Changed changes(BatchOperation.Changes request, Author author) {
+        var caches = new ArrayList<Invalidated>();
+        logged(
+                request.namespaces(),
+                request.seen(),
+                (namespace, cache) -> caches.add(invalidations.modes().isLogged(namespace) ? cache : CLOSED));
         boolean active = find(request, author)
                 .filter(known ->
                         !known.suspended() && request.namespaces().stream().allMatch(known::has))
                 .isPresent();
-        var tags = invalidations.everywhere().after(request.seen(), SLOTS_MAX);
-        return new BatchOutcome.Changed(revision, invalidations.stamp(), active, caches, tags);
+        return new BatchOutcome.Changed(revision, invalidations.stamp(), active, caches, tags(request.seen()));
     }
 
     /** Returns the stamp of the last invalidation that concerns one of these caches. */
@@ -79,9 +125,38 @@ public final class Subscriptions {
         return newest;
     }
 
-    /** Returns whether a subscriber must confirm a later stamp. */
-    public boolean owes(Subscriber subscriber, long confirmed) {
-        return Math.max(confirmed, subscriber.joinedStamp()) < newestStamp(subscriber.namespaces());
+    /** Returns the caches of a subscriber that have an invalidation after a stamp. */
+    public List<Namespace> changed(Subscriber subscriber, long seen) {
+        var changed = new ArrayList<Namespace>();
+        invalidations.byNewest().dropWhile(stamp -> stamp <= seen).forEachValue(cache -> {
+            if (subscriber.has(cache)) {
+                changed.add(cache);
+            }
+        });
+        return changed;
+    }
+
+    /** Returns the stamp of the last invalidation that concerns a subscriber; 0 if it is not after the given one. */
+    public long newestStamp(Subscriber subscriber, long seen) {
+        long newest = seen < stamp() ? newestStamp(changed(subscriber, seen)) : 0;
+        return newest > seen ? newest : 0;
+    }
+
+    /** Returns the stamp that a subscriber must confirm; 0 if it owes none. */
+    long owed(Subscriber subscriber, long confirmed) {
+        return newestStamp(subscriber, Math.max(confirmed, subscriber.joinedStamp()));
+    }
+
+    /** Returns the stamp for a {@code Command.Share}, if one is due. */
+    public OptionalLong dueShare(LongUnaryOperator confirmedById) {
+        var due = OptionalLong.empty();
+        for (var leaving : invalidations.modes().leaving()) {
+            if (!isConfirmed(new Invalidation(leaving.getKey(), Optional.of(leaving.getValue())), confirmedById)) {
+                break;
+            }
+            due = OptionalLong.of(leaving.getKey());
+        }
+        return due;
     }
 
     /**
@@ -94,7 +169,7 @@ public final class Subscriptions {
             var subscriber = byId.getValue();
             long confirmed = Math.max(confirmedById.applyAsLong(subscriber.id()), subscriber.joinedStamp());
             if (confirmed < write.stamp()
-                    && write.namespace().map(subscriber::has).orElseGet(() -> owes(subscriber, confirmed))) {
+                    && write.namespace().map(subscriber::has).orElseGet(() -> owed(subscriber, confirmed) > 0)) {
                 return false;
             }
         }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** One command of each kind that format levels 3 and 4 have added. */
+/** One command of each kind that format levels 3 to 5 have added. */
 public final class SampleCacheCommands {
     private static final Namespace PRICES = new Namespace("prices");
 
@@ -34,6 +34,7 @@ public final class SampleCacheCommands {
                 .forEach(
                         (name, change) -> commands.put("command-v5-" + name, new Command.Write(origin, 5_000, change)));
         commands.put("command-v5-evict", new Command.Evict(100, PRICES, 7, List.of(new Key("tea"), new Key("rice"))));
+        commands.put("command-v6-share", new Command.Share(100, 12));
         commands.put("command-v6-dismiss", new Command.Dismiss(100, List.of(4L), List.of(2L, 3L)));
         commands.put(
                 "command-v6-max-age", new Command.Write(origin, 5_000, new Administration.SetMaxAge(PRICES, 60_000)));
@@ -63,6 +64,7 @@ public final class SampleCacheCommands {
         changes.put("evict-tag", new DataOperation.DeleteTagged(new Tag("drinks"), Optional.empty(), false, true));
         changes.put("destroy-cache", new DataOperation.DestroyNamespace(PRICES, true));
         changes.put("subscribe", new Subscribe(3, "shop-1", List.of(PRICES)));
+        changes.put("subscribe-relayed", new Subscribe(3, "shop-1", List.of(PRICES), true));
         changes.put("invalidate-tagged", new DataOperation.Invalidate(put.at(), put.tags(), 12));
         changes.put("fill", new DataOperation.Fill(put, 12));
         changes.put(

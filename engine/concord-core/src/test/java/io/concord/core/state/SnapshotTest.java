@@ -243,7 +243,7 @@ class SnapshotTest {
         byte[] newer = GOLDEN.bytes();
         newer[SnapshotFormat.MAGIC.length] = 9;
 
-        assertThat(refusal(newer)).hasMessage("snapshot has format version 9; this node reads 7: upgrade it");
+        assertThat(refusal(newer)).hasMessage("snapshot has format version 9; this node reads 8: upgrade it");
     }
 
     @Test
@@ -252,7 +252,7 @@ class SnapshotTest {
         older[SnapshotFormat.MAGIC.length] = 1;
 
         assertThat(refusal(older))
-                .hasMessage("snapshot has format version 1; this node reads 7: it was written by an older release whose"
+                .hasMessage("snapshot has format version 1; this node reads 8: it was written by an older release whose"
                         + " format is no longer supported");
     }
 

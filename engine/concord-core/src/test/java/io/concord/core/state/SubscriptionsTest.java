@@ -297,7 +297,7 @@ class SubscriptionsTest {
 
     private byte[] snapshot() throws IOException {
         var out = new ByteArrayOutputStream();
-        store.view().writeTo(out);
+        store.view().writeTo(out, SnapshotFormat.FIRST_VERSION_WITH_SUBSCRIBERS);
         return out.toByteArray();
     }
 

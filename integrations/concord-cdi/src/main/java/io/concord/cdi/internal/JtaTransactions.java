@@ -83,6 +83,7 @@ final class JtaTransactions implements Transactions {
         @Override
         public void beforeCompletion() {
             joined.changes().beforeCommit();
+            joined.changes().announce().toCompletableFuture().join();
         }
 
         @Override

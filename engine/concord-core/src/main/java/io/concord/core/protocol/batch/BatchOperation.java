@@ -9,6 +9,8 @@ import io.concord.core.model.Namespace;
 import io.concord.core.model.RequestId;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Notice;
+import io.concord.core.operation.Position;
 import io.concord.core.operation.Subscribe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +141,59 @@ public sealed interface BatchOperation {
         }
     }
 
+    /** A request that only the leader answers, with {@link BatchOutcome.News}. It must be alone in its batch. */
+    sealed interface ToLeader extends Read {
+        Listen listen();
+
+        @Override
+        default boolean stale() {
+            return !listen().renews();
+        }
+
+        @Override
+        default <R> R acceptRead(ReadHandler<R> handler) {
+            return handler.toLeader(this);
+        }
+    }
+
+    /**
+     * Like {@link Changes}, but also reads the notices.
+     *
+     * @param subscriber asks for all its caches, and confirms the position. With 0, the request asks for the named ones
+     * @param delivered the last {@linkplain BatchOutcome.News#recovery recovery} for which the client has delivered its evictions
+     */
+    record Listen(
+            long subscriber, String client, Position seen, List<Namespace> namespaces, boolean renews, long delivered)
+            implements ToLeader {
+        public Listen {
+            namespaces = List.copyOf(namespaces);
+            Subscribe.requireLimits(client, namespaces);
+        }
+
+        @Override
+        public Listen listen() {
+            return this;
+        }
+    }
+
+    /**
+     * Sends notices.
+     *
+     * @param listen tells the writer its own news; it neither waits nor renews
+     * @param term of the leader that the notices are for. Any other leader ignores them, and answers at once
+     * @param ends the announcements that are over
+     * @param awaits whether the answer waits until the other subscribers of the caches have confirmed the notices
+     */
+    record Notify(Listen listen, long term, List<Notice> notices, List<Long> ends, boolean awaits) implements ToLeader {
+        public Notify {
+            notices = List.copyOf(notices);
+            ends = List.copyOf(ends);
+            if (listen.renews()) {
+                throw new InvalidValueException("a request with notices cannot renew a lease");
+            }
+        }
+    }
+
     /** A number of hits, and the {@link Key#fingerprint} of keys that had one, so that eviction spares them. */
     record LocalHits(Namespace namespace, int count, List<Integer> keys) {
         public LocalHits {
@@ -205,6 +260,8 @@ public sealed interface BatchOperation {
         R awaitRecalls(AwaitRecalls await);
 
         R changes(Changes changes);
+
+        R toLeader(ToLeader request);
 
         R claim(Claim claim);
 

@@ -2,9 +2,11 @@ package io.concord.core.protocol.batch;
 
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
+import io.concord.core.operation.CacheNews;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Position;
 import io.concord.core.operation.Recalls;
 import io.concord.core.operation.Refusal;
 import io.concord.core.protocol.ErrorCode;
@@ -36,6 +38,23 @@ public sealed interface BatchOutcome extends Outcome {
     record Changed(long revision, long stamp, boolean active, List<Invalidated> caches, Invalidated tags)
             implements BatchOutcome {
         public Changed {
+            caches = List.copyOf(caches);
+        }
+    }
+
+    /**
+     * The invalidations and notices that a client has not seen.
+     *
+     * @param position up to which the answer is complete, unless the request has a subscriber that is not active
+     * @param active whether the subscriber exists and is not suspended. After a renewal without a recovery, that is a lease
+     * @param recovery 0, or the id of a recovery from an outage. Until it ends, a client must store nothing
+     * @param caches the named ones, or those of the subscriber that have news
+     * @param tags those that were invalidated in all namespaces
+     */
+    record News(
+            long revision, Position position, boolean active, long recovery, List<CacheNews> caches, Invalidated tags)
+            implements BatchOutcome {
+        public News {
             caches = List.copyOf(caches);
         }
     }

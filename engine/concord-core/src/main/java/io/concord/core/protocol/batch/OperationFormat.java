@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *  5 claim:           name, i64 loader, i32 ms
  *  6 await recalls:   i64 holder, i64 seen, u16 count of (string namespace, i32 hits, u16 count, i32 fingerprints)
  *  7 changes:         i64 subscriber, string client, i64 seen, u16 count, string namespaces, bool renews
+ *  8 listen, 9 notify: see {@link NoticeFormat}
  * 16 and above:       writes: string request id, i64 first attempt ms (0 unknown), then the fields in {@link DataFormat}
  * </pre>
  */
@@ -34,6 +35,8 @@ final class OperationFormat {
     private static final int CLAIM = 5;
     private static final int AWAIT_RECALLS = 6;
     private static final int CHANGES = 7;
+    private static final int LISTEN = 8;
+    private static final int NOTIFY = 9;
 
     private OperationFormat() {}
 
@@ -56,6 +59,8 @@ final class OperationFormat {
             case CHANGES ->
                 new BatchOperation.Changes(
                         in.i64(), in.string(), in.i64(), in.list(EntryFormat::readNamespace), in.bool());
+            case LISTEN -> NoticeFormat.readListen(in);
+            case NOTIFY -> NoticeFormat.readNotify(in);
             case SCAN -> readScan(in);
             case GET_IF_CHANGED -> new BatchOperation.GetIfChanged(EntryFormat.readName(in), in.i64());
             default -> readWrite(DataFormat.changeInBatch(tag), in);
@@ -107,6 +112,13 @@ final class OperationFormat {
         public ByteWriter changes(BatchOperation.Changes changes) {
             out.u8(CHANGES).i64(changes.subscriber()).string(changes.client()).i64(changes.seen());
             return out.list(changes.namespaces(), EntryFormat::writeNamespace).bool(changes.renews());
+        }
+
+        @Override
+        public ByteWriter toLeader(BatchOperation.ToLeader request) {
+            return request instanceof BatchOperation.Notify notify
+                    ? NoticeFormat.write(out.u8(NOTIFY), notify)
+                    : NoticeFormat.write(out.u8(LISTEN), request.listen());
         }
 
         @Override

@@ -5,7 +5,6 @@ import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.DataOutcomeFormat;
-import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.LoanFormat;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
@@ -22,8 +21,8 @@ import io.concord.core.wire.EntryFormat;
  *  5 unchanged
  *  6 loading
  *  7 recalled:             recalls, see {@link LoanFormat}
- *  8 changed:              i64 stamp, bool active, u16 count of caches; for each of them and then for the tags:
- *                          i64 stamp of all keys, u16 count of (i32 fingerprint, i64 stamp), i64 maximum age ms
+ *  8 changed:              i64 stamp, bool active, u16 count, invalidated for each cache and then for the tags
+ *  9 news:                 see {@link NoticeFormat}, also for invalidated
  * 64 precondition failed:  i64 entry revision, optional entry
  * 65 failed:               u8 effect (0 refused, 1 unavailable, 2 indeterminate), string code, string detail
  * 66 request forgotten
@@ -37,6 +36,7 @@ final class OutcomeFormat {
     private static final int LOADING = 6;
     private static final int RECALLED = 7;
     private static final int CHANGED = 8;
+    private static final int NEWS = 9;
     private static final int PRECONDITION_FAILED = 64;
     private static final int FAILED = 65;
     private static final int REQUEST_FORGOTTEN = 66;
@@ -67,7 +67,11 @@ final class OutcomeFormat {
         }
         if (outcome instanceof BatchOutcome.Changed changed) {
             head(out, CHANGED, outcome).i64(changed.stamp()).bool(changed.active());
-            return writeInvalidated(out.list(changed.caches(), OutcomeFormat::writeInvalidated), changed.tags());
+            return NoticeFormat.writeInvalidated(
+                    out.list(changed.caches(), NoticeFormat::writeInvalidated), changed.tags());
+        }
+        if (outcome instanceof BatchOutcome.News news) {
+            return NoticeFormat.write(head(out, NEWS, outcome), news);
         }
         if (outcome instanceof BatchOutcome.Unchanged) {
             return head(out, UNCHANGED, outcome);
@@ -99,7 +103,12 @@ final class OutcomeFormat {
             case RECALLED -> new BatchOutcome.Recalled(in.i64(), LoanFormat.readRecalls(in));
             case CHANGED ->
                 new BatchOutcome.Changed(
-                        in.i64(), in.i64(), in.bool(), in.list(OutcomeFormat::readInvalidated), readInvalidated(in));
+                        in.i64(),
+                        in.i64(),
+                        in.bool(),
+                        in.list(NoticeFormat::readInvalidated),
+                        NoticeFormat.readInvalidated(in));
+            case NEWS -> NoticeFormat.readNews(in.i64(), in);
             case UNCHANGED -> new BatchOutcome.Unchanged(in.i64());
             case PRECONDITION_FAILED ->
                 new Refusal.PreconditionFailed(in.i64(), in.i64(), EntryFormat.readOptionalEntry(in));
@@ -108,18 +117,6 @@ final class OutcomeFormat {
             case REQUEST_FORGOTTEN -> new Refusal.RequestForgotten(in.i64());
             default -> DataOutcomeFormat.readInBatch(tag, in);
         };
-    }
-
-    private static ByteWriter writeInvalidated(ByteWriter out, Invalidated invalidated) {
-        return out.i64(invalidated.all())
-                .list(
-                        invalidated.slots(),
-                        (to, slot) -> to.i32(slot.fingerprint()).i64(slot.stamp()))
-                .i64(invalidated.maxAgeMillis());
-    }
-
-    private static Invalidated readInvalidated(ByteReader in) {
-        return new Invalidated(in.i64(), in.list(from -> new Invalidated.Slot(from.i32(), from.i64())), in.i64());
     }
 
     private static Effect readEffect(ByteReader in) {

@@ -15,10 +15,13 @@ import io.concord.core.model.RequestId;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
+import io.concord.core.operation.CacheNews;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Position;
 import io.concord.core.operation.Recalls;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
@@ -64,6 +67,11 @@ final class BatchSamples {
                         List.of(new BatchOperation.LocalHits(
                                 USERS, 9, List.of(ALICE.key().fingerprint())))));
         operations.put("changes", new BatchOperation.Changes(3, "shop-1", 5, List.of(USERS), true));
+        var listen = new BatchOperation.Listen(3, "shop-1", new Position(5, 2, 9), List.of(USERS), false, 4);
+        var notice =
+                new Notice(6, List.of(new Notice.Part(USERS, List.of(77))), List.of(new Notice.Part(USERS, List.of())));
+        operations.put("listen", listen);
+        operations.put("notify", new BatchOperation.Notify(listen, 2, List.of(notice), List.of(5L), true));
         operations.put("claim", new BatchOperation.Claim(ALICE, 77, 5_000));
         operations.put("get-stale", new BatchOperation.Get(ALICE, true));
         operations.put("get-if-changed", new BatchOperation.GetIfChanged(ALICE, 9));
@@ -137,6 +145,9 @@ final class BatchSamples {
         var invalidated =
                 new Invalidated(6, List.of(new Invalidated.Slot(ALICE.key().fingerprint(), 7)));
         outcomes.put("changed", new BatchOutcome.Changed(12, 8, true, List.of(invalidated), Invalidated.NOTHING));
+        var cache = new CacheNews(USERS, true, Invalidated.NOTHING, invalidated, invalidated);
+        outcomes.put(
+                "news", new BatchOutcome.News(12, new Position(8, 2, 9), true, 4, List.of(cache), Invalidated.NOTHING));
         outcomes.put("subscribed", new DataOutcome.Subscribed(12, 3));
         outcomes.put("stamped", new DataOutcome.Stamped(12, false, 7, true));
         outcomes.put("recalling", new Refusal.Recalling(12));

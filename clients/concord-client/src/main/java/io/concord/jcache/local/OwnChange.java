@@ -1,0 +1,50 @@
+package io.concord.jcache.local;
+
+import io.concord.jcache.result.ResultStore.Put;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** An eviction that this instance sends as a notice. For a put, it also checks that no other change has come first. */
+final class OwnChange {
+    final LocalCache cache;
+
+    /** The fingerprints for the other instances; empty for all keys. */
+    final List<Integer> names;
+
+    final Check check;
+
+    /** Completes with false if the eviction must go through the log instead. */
+    final CompletableFuture<Boolean> isNoticed = new CompletableFuture<>();
+
+    /** The tick of the eviction in this instance, or {@link Put#CHANGED}. */
+    private volatile long stamp;
+
+    /**
+     * The condition of a put.
+     *
+     * @param since none of the fingerprints may have changed after this stamp
+     * @param isStrict whether the result must include each change that has reached the leader before this one
+     */
+    // Justification: checks are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    record Check(int[] fingerprints, long since, boolean isStrict) {
+        static final Check NONE = new Check(new int[0], Put.ANY_TIME, false);
+    }
+
+    OwnChange(LocalCache cache, List<Integer> names, Check check) {
+        this.cache = cache;
+        this.names = names;
+        this.check = check;
+    }
+
+    /** Call it before the cache records this change. */
+    void takeStamp(long tick) {
+        stamp = check.since() != Put.ANY_TIME && cache.refuses(check.fingerprints(), check.since())
+                ? Put.CHANGED
+                : tick;
+    }
+
+    long stamp() {
+        return check.isStrict() && cache.isChangedSince(check.fingerprints(), stamp) ? Put.CHANGED : stamp;
+    }
+}

@@ -1,0 +1,74 @@
+package io.concord.server.service;
+
+import io.concord.core.access.Permission;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Notice;
+import io.concord.core.operation.Outcome;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.state.KeyspaceView;
+import io.concord.core.state.Subscriber;
+import io.concord.server.service.cache.CacheRemovals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** Checks and counts the requests for the leader's notices, on the node that the client has asked. */
+record NoticeRequests(ReplicatedLog log, StoreService store, Relay relay) {
+    /** Never fails: each failure is the outcome. This node's rules may be outdated, so a linearizable view confirms a refusal. */
+    CompletionStage<Outcome> execute(Caller caller, BatchOperation.ToLeader request, Deadline deadline) {
+        var local = log.localView();
+        var permissions = permissions(caller, request, local);
+        if (!(request instanceof BatchOperation.Notify notify)
+                || notify.notices().isEmpty()) {
+            caller.auditRecord().keepsLoans();
+        }
+        var rules = store.access().allows(caller, local.rules(), permissions)
+                ? CompletableFuture.completedFuture(local)
+                : log.linearizableView(deadline);
+        return rules.thenCompose(view -> {
+                    store.access().admit(caller, view, permissions);
+                    store.confirmations().confirm(caller.author(), request.listen());
+                    log.requireServing();
+                    count(caller, request, view);
+                    return relay.serve(caller.author(), request, deadline);
+                })
+                .handle((outcome, failure) -> failure == null ? outcome : BatchOutcomes.failed(failure));
+    }
+
+    /** Only renewals check all caches of a subscriber. Without them, it is dismissed. Fingerprints hide the keys from the rules. */
+    private static List<Permission> permissions(Caller caller, BatchOperation.ToLeader request, KeyspaceView view) {
+        var listen = request.listen();
+        var permissions = new ArrayList<>(ReadPermissions.ofCaches(listen.namespaces()));
+        if (listen.renews()) {
+            view.subscriptions()
+                    .find(listen, caller.author())
+                    .map(Subscriber::namespaces)
+                    .ifPresent(caches -> permissions.addAll(ReadPermissions.ofCaches(caches)));
+        }
+        if (request instanceof BatchOperation.Notify notify) {
+            List<Namespace> changed = notify.notices().stream()
+                    .flatMap(notice -> Stream.concat(notice.evicted().stream(), notice.will().stream()))
+                    .map(Notice.Part::namespace)
+                    .toList();
+            permissions.addAll(OperationPermissions.toDelayWriters(changed));
+        }
+        return permissions;
+    }
+
+    private void count(Caller caller, BatchOperation.ToLeader request, KeyspaceView view) {
+        if (request instanceof BatchOperation.Notify notify) {
+            var by = caller.name().isEmpty() ? caller.author().subject() : caller.name();
+            notify.notices().stream()
+                    .flatMap(notice -> notice.evicted().stream())
+                    .filter(part -> view.subscriptions().isDirect(part.namespace()))
+                    .forEach(part -> store.cacheUse()
+                            .removals()
+                            .noticed(
+                                    new CacheRemovals.Noticed(part.namespace(), part.isClear(), by),
+                                    Math.max(1, part.fingerprints().size()),
+                                    store.cacheUse().reports().host().millis()));
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package io.concord.core.operation;
+
+import io.concord.core.model.Namespace;
+
+/**
+ * The invalidations of one cache after a {@link Position}, and its present state. Notices have numbers in place of stamps.
+ *
+ * @param direct whether writers may evict with notices
+ * @param open the keys of all open announcements of other clients
+ */
+public record CacheNews(
+        Namespace namespace, boolean direct, Invalidated logged, Invalidated noticed, Invalidated open) {}

@@ -1,0 +1,35 @@
+package io.concord.core.operation;
+
+import io.concord.core.model.Namespace;
+import java.util.List;
+
+/**
+ * Evictions of local values, which the leader relays from its memory. An instance applies all of them at one instant.
+ *
+ * <p>An <i>announcement</i> precedes a commit. Instances store none of its keys until it ends, and then drop them again.
+ *
+ * @param announcement the writer's number for an announcement; {@link #PLAIN} for any other notice
+ * @param will of an announcement: the leader evicts these only if the writer dies before the end
+ */
+public record Notice(long announcement, List<Part> evicted, List<Part> will) {
+    public static final long PLAIN = 0;
+
+    /** An announcement that its writer does not end expires after this time. */
+    public static final long OPEN_MILLIS_MAX = 60_000;
+
+    public Notice {
+        evicted = List.copyOf(evicted);
+        will = List.copyOf(will);
+    }
+
+    /** Keys of one cache; without fingerprints, all of them. */
+    public record Part(Namespace namespace, List<Integer> fingerprints) {
+        public Part {
+            fingerprints = List.copyOf(fingerprints);
+        }
+
+        public boolean isClear() {
+            return fingerprints.isEmpty();
+        }
+    }
+}

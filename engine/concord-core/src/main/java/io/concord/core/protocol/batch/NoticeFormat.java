@@ -1,0 +1,114 @@
+package io.concord.core.protocol.batch;
+
+import io.concord.core.format.ByteReader;
+import io.concord.core.format.ByteWriter;
+import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Notice;
+import io.concord.core.operation.Position;
+import io.concord.core.wire.EntryFormat;
+
+/**
+ * The binary format of the messages about local values. A list is a u16 count and the elements.
+ *
+ * <pre>
+ * position:     i64 stamp, i64 term, i64 number
+ * invalidated:  i64 stamp of all keys, list of (i32 fingerprint, i64 stamp), i64 maximum age ms
+ * part:         string namespace, list of i32 fingerprints
+ * listen:       i64 subscriber, string client, position, list of string namespaces, bool renews, i64 delivered
+ * notify:       listen, i64 term, list of (i64 announcement, list of part, list of part), list of i64 ends, bool awaits
+ * news:         position, bool active, i64 recovery, list of (string namespace, bool direct, three times invalidated), invalidated
+ * </pre>
+ */
+final class NoticeFormat {
+    private NoticeFormat() {}
+
+    static ByteWriter write(ByteWriter out, BatchOperation.Listen listen) {
+        return write(out.i64(listen.subscriber()).string(listen.client()), listen.seen())
+                .list(listen.namespaces(), EntryFormat::writeNamespace)
+                .bool(listen.renews())
+                .i64(listen.delivered());
+    }
+
+    static BatchOperation.Listen readListen(ByteReader in) {
+        return new BatchOperation.Listen(
+                in.i64(), in.string(), readPosition(in), in.list(EntryFormat::readNamespace), in.bool(), in.i64());
+    }
+
+    static ByteWriter write(ByteWriter out, BatchOperation.Notify notify) {
+        return write(out, notify.listen())
+                .i64(notify.term())
+                .list(notify.notices(), NoticeFormat::writeNotice)
+                .list(notify.ends(), ByteWriter::i64)
+                .bool(notify.awaits());
+    }
+
+    static BatchOperation.Notify readNotify(ByteReader in) {
+        return new BatchOperation.Notify(
+                readListen(in), in.i64(), in.list(NoticeFormat::readNotice), in.list(ByteReader::i64), in.bool());
+    }
+
+    static ByteWriter write(ByteWriter out, BatchOutcome.News news) {
+        write(out, news.position()).bool(news.active()).i64(news.recovery());
+        return writeInvalidated(out.list(news.caches(), NoticeFormat::writeCache), news.tags());
+    }
+
+    static BatchOutcome.News readNews(long revision, ByteReader in) {
+        return new BatchOutcome.News(
+                revision, readPosition(in), in.bool(), in.i64(), in.list(NoticeFormat::readCache), readInvalidated(in));
+    }
+
+    static ByteWriter writeInvalidated(ByteWriter out, Invalidated invalidated) {
+        return out.i64(invalidated.all())
+                .list(
+                        invalidated.slots(),
+                        (to, slot) -> to.i32(slot.fingerprint()).i64(slot.stamp()))
+                .i64(invalidated.maxAgeMillis());
+    }
+
+    static Invalidated readInvalidated(ByteReader in) {
+        return new Invalidated(in.i64(), in.list(from -> new Invalidated.Slot(from.i32(), from.i64())), in.i64());
+    }
+
+    private static ByteWriter write(ByteWriter out, Position position) {
+        return out.i64(position.stamp()).i64(position.term()).i64(position.number());
+    }
+
+    private static Position readPosition(ByteReader in) {
+        return new Position(in.i64(), in.i64(), in.i64());
+    }
+
+    private static void writeNotice(ByteWriter out, Notice notice) {
+        out.i64(notice.announcement())
+                .list(notice.evicted(), NoticeFormat::writePart)
+                .list(notice.will(), NoticeFormat::writePart);
+    }
+
+    private static Notice readNotice(ByteReader in) {
+        return new Notice(in.i64(), in.list(NoticeFormat::readPart), in.list(NoticeFormat::readPart));
+    }
+
+    private static void writePart(ByteWriter out, Notice.Part part) {
+        EntryFormat.writeNamespace(out, part.namespace()).list(part.fingerprints(), ByteWriter::i32);
+    }
+
+    private static Notice.Part readPart(ByteReader in) {
+        return new Notice.Part(EntryFormat.readNamespace(in), in.list(ByteReader::i32));
+    }
+
+    private static void writeCache(ByteWriter out, CacheNews cache) {
+        EntryFormat.writeNamespace(out, cache.namespace()).bool(cache.direct());
+        writeInvalidated(out, cache.logged());
+        writeInvalidated(out, cache.noticed());
+        writeInvalidated(out, cache.open());
+    }
+
+    private static CacheNews readCache(ByteReader in) {
+        return new CacheNews(
+                EntryFormat.readNamespace(in),
+                in.bool(),
+                readInvalidated(in),
+                readInvalidated(in),
+                readInvalidated(in));
+    }
+}

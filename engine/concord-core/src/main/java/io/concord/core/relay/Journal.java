@@ -1,0 +1,128 @@
+package io.concord.core.relay;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Notice;
+import io.concord.core.state.Subscriptions;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The last notices of one leader, by ascending number. Not thread-safe. */
+final class Journal {
+    /** The number that stands for all notices of earlier leaders. */
+    static final long EARLIER = 1;
+
+    /** Counts fingerprints and caches. That is at most about 10 MB. */
+    private static final int SIZE_MAX = 65_536;
+
+    private static final int SLOTS_MAX = Subscriptions.SLOTS_MAX;
+
+    /** @param writer null for the leader */
+    private record Entry(long number, @Nullable Writer writer, List<Notice.Part> parts) {}
+
+    private final Deque<Entry> entries = new ArrayDeque<>();
+
+    /** The number of the last notice of each cache that is not kept. */
+    private final Map<Namespace, Long> forgotten = new HashMap<>();
+
+    private long newestForgotten = EARLIER;
+    private long number = EARLIER;
+    private int size;
+
+    /** @param caches those that can have had notices of earlier leaders */
+    Journal(Iterable<Namespace> caches) {
+        caches.forEach(cache -> forgotten.put(cache, EARLIER));
+    }
+
+    long number() {
+        return number;
+    }
+
+    static int sizeOf(List<Notice.Part> parts) {
+        int size = 1;
+        for (var part : parts) {
+            size += 1 + part.fingerprints().size();
+        }
+        return size;
+    }
+
+    long add(@Nullable Writer writer, List<Notice.Part> parts) {
+        entries.add(new Entry(++number, writer, parts));
+        size += sizeOf(parts);
+        while (size > SIZE_MAX) {
+            var oldest = entries.remove();
+            size -= sizeOf(oldest.parts());
+            newestForgotten = oldest.number();
+            oldest.parts().forEach(part -> forgotten.put(part.namespace(), oldest.number()));
+        }
+        return number;
+    }
+
+    /** Frees the memory of the caches that the cluster has forgotten. Opening one again invalidates its values. */
+    void retain(Predicate<Namespace> isOpen) {
+        if (forgotten.size() > 2 * SIZE_MAX) {
+            forgotten.keySet().removeIf(isOpen.negate());
+        }
+    }
+
+    /**
+     * Returns the notices of other writers after a number, for the caches that have any.
+     *
+     * @param caches ascending
+     */
+    Map<Namespace, Invalidated> after(long seen, Writer reader, List<Namespace> caches) {
+        var found = new HashMap<Namespace, Keys>();
+        if (seen < newestForgotten) {
+            for (var cache : caches) {
+                long last = forgotten.getOrDefault(cache, 0L);
+                if (last > seen) {
+                    found.computeIfAbsent(cache, first -> new Keys()).all = last;
+                }
+            }
+        }
+        int slotsLeft = SLOTS_MAX;
+        for (var newestFirst = entries.descendingIterator(); newestFirst.hasNext(); ) {
+            var entry = newestFirst.next();
+            if (entry.number() <= seen || caches.isEmpty()) {
+                break;
+            }
+            for (var part : reader.equals(entry.writer()) ? List.<Notice.Part>of() : entry.parts()) {
+                if (Collections.binarySearch(caches, part.namespace()) >= 0) {
+                    slotsLeft -= found.computeIfAbsent(part.namespace(), first -> new Keys())
+                            .add(part, entry.number(), slotsLeft);
+                }
+            }
+        }
+        var result = new HashMap<Namespace, Invalidated>();
+        found.forEach((cache, keys) -> result.put(cache, keys.toInvalidated()));
+        return result;
+    }
+
+    /** Collects the keys of one cache for an answer. */
+    static final class Keys {
+        private final List<Invalidated.Slot> slots = new ArrayList<>();
+        private long all;
+
+        /** Returns the number of added slots. A part that needs more than are left counts as a clear. */
+        int add(Notice.Part part, long number, int slotsLeft) {
+            if (part.isClear() || part.fingerprints().size() > slotsLeft || number <= all) {
+                all = Math.max(all, number);
+                return 0;
+            }
+            part.fingerprints().forEach(fingerprint -> slots.add(new Invalidated.Slot(fingerprint, number)));
+            return part.fingerprints().size();
+        }
+
+        Invalidated toInvalidated() {
+            slots.sort((one, other) -> Long.compare(one.stamp(), other.stamp()));
+            return new Invalidated(all, slots);
+        }
+    }
+}
