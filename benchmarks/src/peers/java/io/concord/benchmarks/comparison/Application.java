@@ -2,18 +2,18 @@ package io.concord.benchmarks.comparison;
 
 import io.concord.benchmarks.comparison.Catalogue.Product;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.InitializingBean;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.annotation.AnnotationCacheOperationSource;
-import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.annotation.CachingConfigurer;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 
 /**
  * Two instances of an application, with a shared cache and a simulated database. The ids below {@code KEYS} change, the next
@@ -38,7 +38,7 @@ final class Application {
     private final AtomicLong unusedId = new AtomicLong(2 * KEYS);
     private final List<Catalogue> instances;
 
-    Application(String name, Supplier<CacheManager> managers) throws Exception {
+    Application(String name, Supplier<CacheManager> managers) {
         this.name = name;
         this.instances = List.of(instance(managers.get()), instance(managers.get()));
     }
@@ -48,20 +48,26 @@ final class Application {
     }
 
     /** The misses have a cache of their own, so that they push nothing out of a near cache. */
-    private Catalogue instance(CacheManager manager) throws Exception {
-        if (manager instanceof InitializingBean bean) {
-            bean.afterPropertiesSet();
+    private record Names(CacheManager manager, List<String> known, List<String> misses) implements CachingConfigurer {
+        @Override
+        public CacheResolver cacheResolver() {
+            return new AbstractCacheResolver(manager) {
+                @Override
+                protected List<String> getCacheNames(CacheOperationInvocationContext<?> call) {
+                    return call.getArgs()[0] instanceof Long id && id < 2 * KEYS ? known : misses;
+                }
+            };
         }
+    }
+
+    private Catalogue instance(CacheManager manager) {
         var cache = name.replaceAll("\\W", "");
-        var known = List.of(Objects.requireNonNull(manager.getCache(cache)));
-        var misses = List.of(Objects.requireNonNull(manager.getCache(cache + "-misses")));
-        var interceptor = new CacheInterceptor();
-        interceptor.setCacheOperationSource(new AnnotationCacheOperationSource());
-        interceptor.setCacheResolver(call -> call.getArgs()[0] instanceof Long id && id < 2 * KEYS ? known : misses);
-        interceptor.afterSingletonsInstantiated();
-        var factory = new ProxyFactory(new Catalogue(this::query));
-        factory.addAdvice(interceptor);
-        return (Catalogue) factory.getProxy();
+        var context = new AnnotationConfigApplicationContext();
+        Beans.enableCaching(context, manager);
+        context.registerBean(Names.class, () -> new Names(manager, List.of(cache), List.of(cache + "-misses")));
+        context.registerBean(Catalogue.class, () -> new Catalogue(this::query));
+        context.refresh();
+        return context.getBean(Catalogue.class);
     }
 
     private Product query(long id) {

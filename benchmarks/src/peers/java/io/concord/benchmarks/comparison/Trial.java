@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 
 /** One workload on one product, with the results of its turns. Each caller waits for an answer before its next call. */
 abstract class Trial {
@@ -46,6 +47,14 @@ abstract class Trial {
 
     final long calls() {
         return calls.sum();
+    }
+
+    /** Returns the median of the rounds for this rate divided by that of another trial. */
+    final double shareOf(Trial other) {
+        return IntStream.range(0, rates.size())
+                .mapToDouble(round -> rates.get(round) / other.rates.get(round))
+                .sorted()
+                .toArray()[rates.size() / 2];
     }
 
     /** Returns the median of the turns in calls a second, and the number of failed calls if there were any. */
