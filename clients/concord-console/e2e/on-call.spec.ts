@@ -182,3 +182,57 @@ test("a maximum age overrides the application's hour, which a default time to li
     await confirm(page, "Remove");
     await expect(row(page, "max-age")).toHaveCount(0);
 });
+
+test("a private cache shows no values, and a mistyped key drops none unasked", async ({ page, logIn, start }) => {
+    const shop = await start("logins", "LOCAL");
+    await logIn(page, "#/caches?namespace=logins&tab=entries");
+    await expect(page.getByText("Private caches show no keys and values: logins")).toBeVisible();
+    await expect(page.getByRole("main")).not.toContainText("4711");
+
+    await button(page, "Evict a key").click();
+    await page.getByRole("textbox").first().fill("4712, EUR");
+    await page.getByRole("dialog").getByRole("button", { name: "Evict" }).click();
+    await expect(page.getByText("Nothing was evicted")).toBeVisible();
+    await expectAccessible(page);
+    expect(await shop.call(4711)).toBe("hit");
+
+    await confirm(page, "Drop all local values");
+    expect(await shop.call(4711)).toBe("load");
+});
+
+test("the list sorts by loads, and names an outage and a cache without hits", async ({ page, store, logIn }) => {
+    const counts = {
+        "busy-a": { hits: 10, misses: 5, loads: 5, loadMillis: 9_000, unavailable: 3 },
+        "busy-b": { misses: 80, loads: 80, loadMillis: 80 },
+    };
+    for (const namespace of Object.keys(counts))
+        await store.request("PUT", "/v1/namespaces", { query: { namespace }, json: { evictable: true } });
+    const caches = Object.entries(counts).map(([namespace, counts]) => ({ namespace, mode: "local", counts }));
+    await store.request("POST", "/v1/caches/reports", { json: { id: "2f", application: "shop", number: 1, caches } });
+    await logIn(page, "#/caches");
+
+    await page.getByLabel("Sort by").selectOption("Loads");
+    await expect(page.getByRole("rowheader")).toHaveText([/busy-b.*never has a hit/, /busy-a.*outage at/]);
+    await page.getByLabel("Sort by").selectOption("Time of loads");
+    await expect(page.getByRole("rowheader")).toHaveText([/busy-a/, /busy-b/]);
+    await expectAccessible(page);
+});
+
+test("an instance that confirms slowly is named", async ({ page, logIn, start }) => {
+    const shop = await start("notes", "LOCAL");
+    // The server's part needs a slow network, and has a test of its own.
+    await page.route(/\/v1\/caches(\?|$)/, async (route) => {
+        const json = (await (await route.fetch()).json()) as components["schemas"]["Caches"];
+        for (const cache of json.caches) {
+            cache.slowInstance = true;
+            cache.instances?.forEach((instance) => Object.assign(instance, { slow: true, confirmMillis: 24 }));
+        }
+        await route.fulfill({ json });
+    });
+    await logIn(page, "#/caches");
+
+    await expect(row(page, "notes")).toContainText("an instance confirms slowly");
+    await page.getByRole("link", { name: "notes" }).click();
+    await expect(row(page, shop.name)).toContainText(/each eviction waits 24\sms/);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+});

@@ -19,8 +19,9 @@ import javax.cache.expiry.Duration;
 record Shop(Values values) implements ResultPolicy {
     record Discount(int percent, String note, String password) implements Serializable {}
 
-    /** Takes the name of the cache, and LOCAL or SHARED. */
+    /** Takes the name of the cache, and LOCAL or SHARED. The cache "logins" is private. */
     public static void main(String[] arguments) {
+        System.setProperty("concord.client.caches.logins.contents", "private");
         try (var manager = new ConcordCachingProvider().getCacheManager(null, Shop.class.getClassLoader())) {
             var hour = new MutableConfiguration<>()
                     .setExpiryPolicyFactory(CreatedExpiryPolicy.factoryOf(Duration.ONE_HOUR));

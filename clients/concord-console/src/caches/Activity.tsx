@@ -107,6 +107,8 @@ function InstanceRow({
     version,
     state,
     delays,
+    slow,
+    confirmMillis,
     problem,
     recent,
     localEntries,
@@ -122,6 +124,9 @@ function InstanceRow({
                         <span class="badge warn" title="In the last 10 minutes">
                             delayed writers {count(delays)}×
                         </span>
+                    )}
+                    {slow && (
+                        <span class="badge warn">each eviction waits {count(confirmMillis ?? 0)}&nbsp;ms for it</span>
                     )}
                 </div>
                 <small>as {visible(subject)}</small>

@@ -23,26 +23,35 @@ const COLUMNS: Column[] = [
     ["Entries", "number optional"],
 ];
 
-function warnings({ fellAt, delays, recent }: Cache): string[] {
+const ORDERS: Record<string, (cache: Cache) => number> = {
+    Warnings: (cache) => warnings(cache).length,
+    Loads: ({ recent }) => recent.loads ?? 0,
+    "Time of loads": ({ recent }) => recent.loadMillis ?? 0,
+};
+
+function warnings({ outageAt, noHits, slowInstance, fellAt, delays, recent }: Cache): string[] {
     return [
+        outageAt && `outage at ${clock(outageAt)}`,
+        noHits && "never has a hit",
+        slowInstance && "an instance confirms slowly",
         fellAt && `fell at ${clock(fellAt)}`,
         delays > 0 && "delays writers",
         recent.notStored && "values not stored",
     ].filter((text) => typeof text === "string");
 }
 
-/** All caches, those with a warning first. A search finds the names of caches, and keys and tags in all of them. */
+/** All caches, by default those with a warning first. A search finds the names of caches, and keys and tags in all of them. */
 export function CacheList() {
     const route = useRoute();
     const filter = route.get("filter");
     const evicts = usePermissions().may("delete", "*", ALL_KEYS);
     const query = useCaches();
     const [evicting, setEvicting] = useState(false);
+    const [order, setOrder] = useState("Warnings");
+    const rank = ORDERS[order] ?? (() => 0);
 
     function table(all: Cache[]) {
-        const found = all
-            .filter(({ namespace }) => contains(namespace, filter))
-            .sort((a, b) => warnings(b).length - warnings(a).length);
+        const found = all.filter(({ namespace }) => contains(namespace, filter)).sort((a, b) => rank(b) - rank(a));
         const page = pageOf(found, route.get("from"));
         if (found.length === 0)
             return (
@@ -69,6 +78,14 @@ export function CacheList() {
             <div class="row">
                 <h1 class="grow">Caches</h1>
                 <Filter label="Find a key, tag or cache" addressOf={(filter) => href("caches", { filter })} />
+                <label class="row">
+                    Sort by
+                    <select value={order} onChange={(event) => setOrder(event.currentTarget.value)}>
+                        {Object.keys(ORDERS).map((name) => (
+                            <option key={name}>{name}</option>
+                        ))}
+                    </select>
+                </label>
                 {evicts && <button onClick={() => setEvicting(true)}>Evict a tag</button>}
             </div>
             <Reported query={query}>
@@ -84,7 +101,7 @@ export function CacheList() {
     );
 }
 
-export function Modes({ modes, maxAge }: Cache) {
+export function Modes({ modes, maxAge, private: isPrivate }: Cache) {
     return (
         <>
             {modes.map((mode) => (
@@ -92,6 +109,7 @@ export function Modes({ modes, maxAge }: Cache) {
                     {mode}
                 </span>
             ))}
+            {isPrivate && <span class="badge">private</span>}
             {maxAge && <span class="badge info">maximum age {period(maxAge)}</span>}
         </>
     );
@@ -128,7 +146,11 @@ function Row(cache: Cache) {
             </td>
             <td class="number optional">
                 {isReported ? count(recent.loads ?? 0) : "–"}
-                {!!recent.loads && <small>{meanLoad(recent)} each</small>}
+                {!!recent.loads && (
+                    <small>
+                        {meanLoad(recent)} each, {count(recent.loadMillis ?? 0)}&nbsp;ms in all
+                    </small>
+                )}
             </td>
             <td class="number optional">
                 {count(entries || localEntries)}

@@ -53,8 +53,8 @@ export function EntryList({ caches, namespace, search }: { caches: Cache[]; name
         caches.some(({ modes }) => modes.includes("local")),
     );
     const [evicting, setEvicting] = useState<Entry>();
-    const { entries: rows = [], unanswered = [], incomplete, more } = found.data ?? {};
-    const isComplete = !found.asking && !found.error && !incomplete && unanswered.length === 0;
+    const { entries: rows = [], unanswered = [], private: hidden = [], incomplete, more } = found.data ?? {};
+    const isComplete = !found.asking && !found.error && !incomplete && unanswered.length + hidden.length === 0;
     const differs = (entry: Entry) =>
         rows.some(
             (other) => other.local && idOf(other) === idOf(entry) && entry.local && other.summary !== entry.summary,
@@ -65,6 +65,12 @@ export function EntryList({ caches, namespace, search }: { caches: Cache[]; name
             {unanswered.length > 0 && (
                 <Notice kind="warn">
                     Local values may be missing: there is no full answer from {unanswered.map(visible).join(", ")}.
+                </Notice>
+            )}
+            {hidden.length > 0 && (
+                <Notice kind="info">
+                    Private caches show no keys and values: {hidden.map(visible).join(", ")}. You can still evict a key
+                    that you type.
                 </Notice>
             )}
             <Loaded query={found}>

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import type { operations } from "../../target/openapi";
 import { api, body, type Schemas } from "../api/client";
+import { hasCode } from "../api/failure";
 import { ChangeDialog, type WriteHeaders } from "../ui/ChangeDialog";
 import { TextField } from "../ui/Field";
 import { counted, entries, visible } from "../ui/format";
@@ -40,13 +41,27 @@ export function EvictDialog({
     onClose: () => void;
 }) {
     const [text, setText] = useState("");
+    const [unfound, setUnfound] = useState<string>();
+    const typed = text.trim();
+    const dropsAll = unfound === typed;
+
+    async function run(header: WriteHeaders) {
+        try {
+            return await evict({ namespace, [kind]: typed, exact: (kind === "key" && !dropsAll) || undefined }, header);
+        } catch (error) {
+            if (!hasCode(error, "conflict")) throw error;
+            setUnfound(typed);
+            return undefined;
+        }
+    }
+
     return (
         <ChangeDialog
             title={`Evict a ${kind}`}
-            action="Evict"
+            action={dropsAll ? "Drop all local values" : "Evict"}
             danger
-            disabled={!text.trim()}
-            run={(header) => evict({ namespace, [kind]: text.trim() }, header)}
+            disabled={!typed}
+            run={run}
             onClose={onClose}
         >
             <p>
@@ -55,11 +70,11 @@ export function EvictDialog({
                 each instance.
             </p>
             <TextField {...KINDS[kind]} autofocus value={text} onInput={setText} />
-            {kind === "key" && (
-                <p class="muted">
-                    If the key is found nowhere, instances drop all their local values of this cache. To avoid that,
-                    search for it first.
-                </p>
+            {dropsAll && (
+                <Notice kind="warn">
+                    Nothing was evicted: the key was not found, or an instance did not answer. Check the key. If it is
+                    right, an instance may be loading it, and only dropping all local values of this cache is safe.
+                </Notice>
             )}
         </ChangeDialog>
     );

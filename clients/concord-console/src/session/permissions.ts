@@ -14,7 +14,12 @@ function covers(outer: Scope, inner: Scope): boolean {
     return outer.prefix === undefined ? outer.key === inner.key : nameOf(inner).startsWith(outer.prefix);
 }
 
-/** What the user may do. It decides what the console offers; the server checks each request by itself. */
+function includes(granted: string, namespace: string): boolean {
+    const isPrefix = granted.length > 2 && granted.endsWith("**");
+    return granted === "*" || (isPrefix ? namespace.startsWith(granted.slice(0, -2)) : granted === namespace);
+}
+
+/** The permissions of the user. They decide what the console offers; the server checks each request by itself. */
 export class Permissions {
     constructor(readonly self: Schemas["Self"]) {}
 
@@ -54,7 +59,7 @@ export class Permissions {
 
     private scopes(verb: Verb, namespace: string): Scope[] {
         return this.grants(verb)
-            .filter((grant) => grant.namespace === "*" || grant.namespace === namespace)
+            .filter((grant) => includes(grant.namespace, namespace))
             .map(({ key }) => (key.endsWith("**") ? { prefix: key.slice(0, -2) } : { key }));
     }
 }

@@ -529,6 +529,7 @@ paths:
         - $ref: '#/components/parameters/storedKeyToEvict'
         - $ref: '#/components/parameters/tagToEvict'
         - $ref: '#/components/parameters/evictAll'
+        - $ref: '#/components/parameters/evictExactly'
         - $ref: '#/components/parameters/timeout'
         - $ref: '#/components/parameters/idempotencyKey'
         - $ref: '#/components/parameters/deadline'
@@ -3613,6 +3614,12 @@ components:
       description: Evicts all values of the cache
       schema: { type: boolean, default: false }
       example: true
+    evictExactly:
+      name: exact
+      in: query
+      description: With `key`, answers 409 `conflict` instead of dropping all local values of the cache
+      schema: { type: boolean, default: false }
+      example: true
     withMaxAge:
       name: max-age
       in: query
@@ -6574,6 +6581,7 @@ components:
         more: { type: boolean, description: Whether further entries may match }
         incomplete: { type: boolean, description: Whether the timeout ended the search }
         unanswered: { type: array, items: { type: string }, description: Instances whose local values were not all searched }
+        private: { type: array, items: { type: string }, description: Caches whose instances show no keys and values }
     CachedEntry:
       type: object
       description: An entry as people read it. The texts of `key`, `summary` and `value` can change between releases.
@@ -6637,6 +6645,10 @@ components:
           description: Only with `namespace`. Newest first.
           items: { $ref: '#/components/schemas/CacheRemoval' }
         fellAt: { type: string, format: date-time, description: Since when the hit rate is 20 points lower than before }
+        outageAt: { type: string, format: date-time, description: The last minute of this hour in which calls could not use the cluster }
+        noHits: { type: boolean, description: "Only with `true`: the last hour had 50 calls or more, and no hit" }
+        private: { type: boolean, description: "Only with `true`: an instance shows no keys and values" }
+        slowInstance: { type: boolean, description: "Only with `true`: an instance is `slow`" }
         delays: { type: integer, format: int64, description: How often its instances delayed writers in the last ten minutes }
         minutes: { type: array, items: { $ref: '#/components/schemas/CacheCounts' } }
         settings: { type: array, items: { $ref: '#/components/schemas/CacheSetting' } }
@@ -6655,6 +6667,7 @@ components:
         evicted: { type: integer, format: int64, description: Entries that were removed to make room }
         removed: { type: integer, format: int64, description: Keys that the instances evicted }
         clears: { type: integer, format: int64, description: How often the instances cleared the cache }
+        unavailable: { type: integer, format: int64, description: Calls that met an outage or a refused token }
     CacheSetting:
       type: object
       required: [name, value, origin]
@@ -6683,6 +6696,8 @@ components:
         localEntries: { type: integer, format: int64 }
         recent: { $ref: '#/components/schemas/CacheCounts' }
         problem: { type: string }
+        confirmMillis: { type: integer, format: int64, description: The usual time that an eviction waits for this instance }
+        slow: { type: boolean, description: "Only with `true`: that time is 10 ms or more, and three times that of the fastest instance" }
     InstanceReport:
       description: Long texts and lists are cut, and unknown members are ignored.
       type: object
@@ -6722,6 +6737,14 @@ components:
       required: [known, questions]
       properties:
         known: { type: boolean, description: "If false, the next report should have all caches" }
+        lacking:
+          description: The permissions that the caller lacks in the reported caches
+          type: array
+          items:
+            type: object
+            properties:
+              namespace: { type: string }
+              text: { type: string }
         questions:
           description: Questions about local values, which the next report answers
           type: array

@@ -72,7 +72,7 @@ public final class ConcordCacheErrorHandler implements CacheErrorHandler {
     }
 
     private boolean isOutage(RuntimeException failure, Cache cache) {
-        var outage = Outage.isUnavailable(failure);
+        var outage = Outage.isTemporary(failure);
         if (outage) {
             logFirst(failure, cache);
         }

@@ -217,7 +217,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             awaitAll(opened, CachedResults::beforeTagEviction);
             return getCacheManager().unwrap(ConcordCaches.class).evictTag(tag);
         } catch (ConcordCacheException e) {
-            if (Outage.isUnavailable(e)) {
+            if (Outage.isTemporary(e)) {
                 evictTagLater(tag);
             }
             if (lenient && outage.explains(opened.keys().nextElement(), e)) {

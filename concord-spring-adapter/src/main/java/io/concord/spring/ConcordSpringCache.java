@@ -75,6 +75,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return methods.results.isLocal();
     }
 
+    /** Returns whether calls go on without the cluster now, because it is unavailable or refuses the token. */
+    public final boolean isOffline() {
+        return methods.isOffline();
+    }
+
     /** Returns how many changes failed after their transaction had committed. Each of them is logged. */
     public final long getFailuresAfterCommit() {
         return methods.failuresAfterCommit.get();

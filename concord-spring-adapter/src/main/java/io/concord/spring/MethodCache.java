@@ -189,7 +189,7 @@ final class MethodCache implements ResultPolicy {
                 if (waits) {
                     throw Stages.unchecked(Stages.cause(failure));
                 }
-                if (Outage.isUnavailable(failure)) {
+                if (Outage.isTemporary(failure)) {
                     outage.began(name, failure);
                 } else {
                     unstoredResults.record(Stages.cause(failure));

@@ -120,7 +120,7 @@ class MethodCall implements MethodInvocation, CallContext {
         try {
             return interceptor.invoke(this);
         } catch (Throwable e) {
-            if (hasReturned && Outage.isUnavailable(e)) {
+            if (hasReturned && Outage.isTemporary(e)) {
                 replay(interceptor, e);
             }
             throw e;

@@ -1,6 +1,5 @@
 package io.concord.spring;
 
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.embedded.ConcordTest;
@@ -25,6 +24,7 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -229,7 +229,8 @@ class LocalKeysTest {
                 new LinkedHashSet<>(List.of(2, 1)),
                 new HashMap<>(Map.of("size", Optional.of(1))));
 
-        for (var next : List.<Supplier<Cache>>of(() -> reader, () -> start(LOCAL), () -> start(CacheSettings.DEFAULTS))) {
+        for (var next :
+                List.<Supplier<Cache>>of(() -> reader, () -> start(LOCAL), () -> start(CacheSettings.DEFAULTS))) {
             var writer = next.get();
             // The first shared use drops all local values.
             writer.put("first", "use");

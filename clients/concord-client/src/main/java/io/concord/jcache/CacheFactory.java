@@ -156,9 +156,9 @@ record CacheFactory(
         };
     }
 
-    static Namespace namespace(String name) {
+    Namespace namespace(String name) {
         try {
-            return new Namespace(name);
+            return new Namespace(environment.caches().prefix() + new Namespace(name).name());
         } catch (InvalidValueException e) {
             throw new IllegalArgumentException(
                     "the cache name is invalid; it is also the name of the cache's namespace in the cluster: "

@@ -22,6 +22,7 @@ import io.concord.jcache.setup.SetupResolver;
 import io.concord.spi.EmbeddedLink;
 import java.lang.ref.WeakReference;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -169,7 +170,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     @Override
     public void destroyCache(String name) {
         requireOpen();
-        var namespace = CacheFactory.namespace(Objects.requireNonNull(name, "cacheName"));
+        var namespace = factory.namespace(Objects.requireNonNull(name, "cacheName"));
         var cache = caches.get(name);
         if (cache != null) {
             var opening = cache.open().wiring().store().opening();
@@ -195,7 +196,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     public CompletionStage<Long> evictTagAsync(String tag) {
         requireOpen();
         return removals()
-                .evict(new Tag(tag))
+                .evict(new Tag(tag), environment.caches().prefix())
                 .whenComplete((reply, failure) -> forgetNearEntries())
                 .thenApplyAsync(reply -> ((DataOutcome.RangeDeleted) reply.outcome()).count(), threads.steps());
     }
@@ -218,6 +219,11 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
                 .<Void>thenApply(reply -> null)
                 .exceptionallyCompose(ConcordCacheManager::unlessForbidden)
                 .thenRunAsync(() -> {}, threads.steps());
+    }
+
+    @Override
+    public Optional<Duration> tokenTimeLeft() {
+        return environment.connection().tokenTimeLeft();
     }
 
     @Override

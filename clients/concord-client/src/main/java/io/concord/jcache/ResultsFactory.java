@@ -54,6 +54,7 @@ final class ResultsFactory {
         if (mode.isLocal()) {
             warn("values=local has no effect on cache '" + cache.getName() + "': it has a loader or a writer");
         }
+        settings.noteShared();
         cache.open().wiring().store().opening().endDelay();
         return new ClusteredResults(cache, entries, new ResultState(entries, policy, manager.evictionRetries));
     }
@@ -77,7 +78,7 @@ final class ResultsFactory {
                     manager.localCaches,
                     store.namespace(),
                     store.opening(),
-                    open.settings().current().localEntriesMax());
+                    open.settings().current());
             open.wiring().statistics().countEvictionsBy(made.cache()::evictions);
             made.cache().countIn(open.wiring().statistics().activity());
             subscription = made;

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  * rate limits. The keys of the maps are the names of caches.
  *
  * @param reopens whether a cache whose namespace was deleted creates it again
+ * @param prefix of the namespace of each cache; may be empty
  */
 public record CacheOptions(
         Map<String, Boolean> evictable,
@@ -20,7 +21,9 @@ public record CacheOptions(
         Map<String, Long> maxBytes,
         boolean reopens,
         Choice values,
-        Choice onUnavailable) {
+        Choice onUnavailable,
+        Choice contents,
+        String prefix) {
     public static final CacheOptions STANDARD = of(SettingSources.none(), false);
 
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,18}) ?(?:([KMGT])I?B|B)?");
@@ -57,7 +60,9 @@ public record CacheOptions(
                         "it must be a size such as 512KB, 64MB or 1GB, or 0 for no limit"),
                 reopens,
                 Choice.of(sources, ClientKey.VALUES, "shared", "local"),
-                Choice.of(sources, ClientKey.ON_UNAVAILABLE, "fail", "miss", "stale"));
+                Choice.of(sources, ClientKey.ON_UNAVAILABLE, "fail", "miss", "stale"),
+                Choice.of(sources, ClientKey.CONTENTS, "visible", "private"),
+                prefix(sources));
         var name = Namespace.DEFAULT.name();
         if (options.evictable.getOrDefault(name, false)
                 || options.maxEntries.getOrDefault(name, 0L) > 0
@@ -67,6 +72,16 @@ public record CacheOptions(
                             + " locks and configuration; give the cache another name");
         }
         return options;
+    }
+
+    private static String prefix(SettingSources sources) {
+        var found = sources.anywhere(ClientKey.CACHE_PREFIX);
+        var prefix = found.map(given -> given.value().toString()).orElse("");
+        if (found.isPresent() && !prefix.matches("[\\p{L}\\p{N}._/-]{1,50}")) {
+            sources.report(found.get().place() + " is '" + prefix
+                    + "'; it must have up to 50 letters, digits and the characters . _ / -, such as shop.");
+        }
+        return prefix;
     }
 
     static Optional<Boolean> flag(String text) {

@@ -119,6 +119,12 @@ public enum ClientKey {
     ON_UNAVAILABLE(
             "concord.client.on-unavailable",
             "what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), or answer from memory (`stale`)"),
+    CONTENTS(
+            "concord.client.contents",
+            "whether callers that may read a cache can look at its local keys and values: `visible` (default) or `private`"),
+    CACHE_PREFIX(
+            "concord.client.cache-prefix",
+            "begins the namespace of each cache, such as `shop.`, so that applications do not share their caches and tags"),
     NEAR_CACHE(
             "concord.client.near-cache",
             "what `get` may read from the client's memory: nothing (`off`, the default), values that the "

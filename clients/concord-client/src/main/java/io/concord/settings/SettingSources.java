@@ -41,7 +41,8 @@ final class SettingSources {
             "near-cache",
             "share-values",
             "values",
-            "on-unavailable");
+            "on-unavailable",
+            "contents");
 
     private final Properties properties;
     private final Properties system;

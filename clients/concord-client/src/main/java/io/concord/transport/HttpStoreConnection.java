@@ -18,12 +18,14 @@ import io.concord.transport.runtime.ClientThreads;
 import io.concord.transport.runtime.Failure;
 import io.concord.transport.runtime.Timer;
 import io.concord.transport.runtime.TransportEnvironment;
+import io.concord.transport.token.ExpiryWatch;
 import io.concord.transport.token.TokenSource;
 import io.concord.transport.websocket.Handshake;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +57,7 @@ public final class HttpStoreConnection implements StoreConnection {
     private final LoanRequests loans;
     private final LeaderSearch leaderSearch;
     private final List<URI> uris;
-    private final TokenSource tokens;
+    private final ExpiryWatch tokens;
     private final TransportEnvironment environment;
     private final Set<WatchStream> watches = ConcurrentHashMap.newKeySet();
     private final @Nullable EmbeddedLink link;
@@ -77,7 +79,7 @@ public final class HttpStoreConnection implements StoreConnection {
         this.timeout = settings.transport().timeout();
         var tls = Tls.context(settings.tls());
         threads = new ClientThreads();
-        tokens = TokenSource.of(settings, threads);
+        tokens = new ExpiryWatch(TokenSource.of(settings, threads), InstantSource.system());
         environment = threads.environment(exceptions);
         uris = settings.address().endpoints();
         var names = new HostNames(settings.proxy(), InetAddress::getByName, environment);
@@ -153,6 +155,11 @@ public final class HttpStoreConnection implements StoreConnection {
     @Override
     public long tick() {
         return stamps.tick();
+    }
+
+    @Override
+    public Optional<Duration> tokenTimeLeft() {
+        return tokens.timeLeft();
     }
 
     @Override

@@ -86,6 +86,11 @@ public interface StoreConnection extends AutoCloseable {
         throw new UnsupportedOperationException("this connection carries no notices");
     }
 
+    /** Returns the time until the token in use expires; empty if that is unknown. */
+    default Optional<Duration> tokenTimeLeft() {
+        return Optional.empty();
+    }
+
     /** Returns the time after which an operation fails. */
     default Duration timeout() {
         return Duration.ofSeconds(5);

@@ -14,6 +14,7 @@ import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import javax.cache.configuration.MutableConfiguration;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +97,8 @@ class NoticesTest {
 
         store.restart();
 
-        await().atMost(LocalInstance.PATIENCE).until(() -> reader.leased().results.get("tea") == null);
+        await().atMost(LocalInstance.PATIENCE)
+                .until(() -> reader.leased().results.get("tea") == null);
     }
 
     @Test
@@ -148,6 +152,29 @@ class NoticesTest {
 
         assertThat(reader.results.get(99_999)).isNull();
         assertThat(writer.requests).hasSizeLessThan(100);
+    }
+
+    @Test
+    void the_list_of_caches_names_an_instance_that_confirms_slowly() throws IOException {
+        var slow = start().leased();
+        var writer = start().leased();
+        slow.answers = request -> {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(30));
+            return null;
+        };
+
+        IntStream.range(0, 9).forEach(key -> done(writer.results.evict(key)));
+
+        var request = URI.create(store.endpoint() + "/v1/caches?namespace=prices")
+                .toURL()
+                .openConnection();
+        request.setRequestProperty("Authorization", "Bearer " + store.token());
+        request.setRequestProperty("Accept", "application/json");
+        try (var answer = request.getInputStream()) {
+            assertThat(new String(answer.readAllBytes(), StandardCharsets.UTF_8))
+                    .contains("\"slowInstance\":true")
+                    .containsOnlyOnce("\"slow\":true");
+        }
     }
 
     private String stored() throws IOException {

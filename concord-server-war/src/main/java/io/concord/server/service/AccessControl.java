@@ -100,7 +100,9 @@ public final class AccessControl {
             caller.auditRecord().decided(refused.get().verb(), false);
             throw new RequestFailure(
                     ErrorCode.FORBIDDEN,
-                    words(caller, access, refused.get()) + (allowsAnything(caller, rules) ? "" : missingRole(caller)));
+                    words(caller, access, refused.get())
+                            + (allowsAnything(caller, rules) ? "" : missingRole(caller))
+                            + new CacheGrants(caller, access).remedy(refused.get()));
         }
         recordGranted(caller, permissions);
     }

@@ -30,8 +30,11 @@ public interface AuditRecord {
     /** Records that the request only keeps loans or a subscription alive, or is a report. Idle clients send those, so only refusals are reported. */
     default void keepsLoans() {}
 
-    /** Records that an operator evicts from a cache or sets its maximum age. Such a request is recorded with all settings. */
+    /** Records that an operator evicts from a cache, sets its maximum age, or looks at local values. Such a request is recorded with all settings. */
     default void controlsCache() {}
+
+    /** Records that the key in a request for a cache is not private. Otherwise the record leaves it out. */
+    default void namesVisibleKey() {}
 
     /** Records that a write is on its way to the log. */
     default void submitted(RequestId requestId, Operation operation) {}

@@ -130,7 +130,7 @@ public final class BatchService {
         var writes = new ArrayList<Supplier<Reply>>();
         for (var operation : operations) {
             if (operation instanceof BatchOperation.Write write) {
-                var added = submission.add(write.requestId(), write.change().inLog(), () -> admit(write, returned));
+                var added = submission.add(write.requestId(), inLog(caller, write), () -> admit(write, returned));
                 boolean isResend = request.wantsStamp()
                         && log.localView()
                                 .outcomeOf(caller.author(), write.requestId())
@@ -153,6 +153,16 @@ public final class BatchService {
                         operations,
                         replies(request, submission.heldBack(), writes.iterator(), source, local(caller))))
                 .thenApply(replies -> new BatchResponse(store.stampMillis(), replies, stamp(request, replies)));
+    }
+
+    private DataOperation inLog(Caller caller, BatchOperation.Write write) {
+        var view = log.localView();
+        return write.change() instanceof DataOperation.DeleteTagged eviction
+                        && eviction.cachedOnly()
+                        && view.subscriptions().knowNotices()
+                ? new CacheGrants(caller, store.access().of(caller.identity(), view.rules()))
+                        .limited(eviction, view.subscriptions())
+                : write.change().inLog();
     }
 
     /**

@@ -125,6 +125,11 @@ final class OperationPermissions implements DataOperation.Handler<List<Permissio
     /** Needs permission for all keys, because any key may have the tag. */
     @Override
     public List<Permission> deleteTagged(DataOperation.DeleteTagged deleteTagged) {
+        if (!deleteTagged.within().isEmpty()) {
+            return deleteTagged.within().stream()
+                    .map(caches -> Permission.whole(Verb.DELETE, caches))
+                    .toList();
+        }
         return List.of(deleteTagged
                 .namespace()
                 .map(namespace -> Permission.whole(Verb.DELETE, namespace))

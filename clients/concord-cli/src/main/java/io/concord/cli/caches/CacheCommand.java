@@ -13,6 +13,7 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -36,9 +37,22 @@ import picocli.CommandLine.Parameters;
 public final class CacheCommand extends CommandGroup {
     @Command(name = "list", description = "Lists the caches with their applications and recent hit rates.")
     static final class ListAll extends CacheSubcommand {
+        @Option(
+                names = "--sort",
+                paramLabel = "ORDER",
+                description =
+                        "Order of the table: name (default), or loads or load-time of the last 5m, the highest first.")
+        private String sort = "name";
+
         @Override
         public Integer call() {
-            return show(send(Request.get(Routes.CACHES)), answer -> new CacheReport(answer).overview());
+            var count = switch (sort) {
+                case "name" -> "";
+                case "loads" -> "loads";
+                case "load-time" -> "loadMillis";
+                default -> throw usage("'" + sort + "' is no order; write name, loads or load-time");
+            };
+            return show(send(Request.get(Routes.CACHES)), answer -> new CacheReport(answer).overview(count));
         }
     }
 

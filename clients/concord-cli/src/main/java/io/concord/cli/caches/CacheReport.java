@@ -9,28 +9,42 @@ import jakarta.json.JsonValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The answer of {@code GET /v1/caches} for people. Ages count from the node's time, because this machine's clock may differ. */
 record CacheReport(JsonObject answer) {
-    String overview() {
-        var caches = JsonValues.objects(answer, "caches");
+    /** @param order the recent count whose highest comes first; empty for the order of the answer */
+    String overview(String order) {
+        var caches = JsonValues.objects(answer, "caches").stream()
+                .sorted(Comparator.comparingLong(cache -> -CacheText.number(cache.getJsonObject("recent"), order)))
+                .toList();
         if (caches.isEmpty()) {
             return "no caches that you may read; a cache appears when an application first uses it";
         }
         var table = new Table(
-                "CACHE", "MODE", "APPLICATIONS", "INSTANCES", "ENTRIES", "HITS 1m", "HITS 5m", "LOADS 5m", "NOTE");
+                "CACHE",
+                "MODE",
+                "APPLICATIONS",
+                "INSTANCES",
+                "ENTRIES",
+                "HITS 1m",
+                "HITS 5m",
+                "LOADS 5m",
+                "LOAD TIME 5m",
+                "NOTE");
         for (var cache : caches) {
             var recent = cache.getJsonObject("recent");
             table.row(
                     cache.getString("namespace"),
-                    CacheText.list(cache, "modes"),
+                    CacheText.list(cache, "modes") + (cache.containsKey("private") ? ", private" : ""),
                     CacheText.list(cache, "applications"),
                     cell(cache, "instanceCount"),
                     size(cache),
                     CacheText.hitRate(cache.getJsonObject("lastMinute")),
                     CacheText.hitRate(recent),
                     cell(recent, "loads"),
+                    CacheText.number(recent, "loadMillis") + "ms",
                     String.join("; ", notes(cache)));
         }
         return table + limits();
@@ -60,6 +74,15 @@ record CacheReport(JsonObject answer) {
 
     private List<String> notes(JsonObject cache) {
         var notes = new ArrayList<String>();
+        if (cache.containsKey("outageAt")) {
+            notes.add("outage " + ago(cache, "outageAt"));
+        }
+        if (cache.containsKey("noHits")) {
+            notes.add("never has a hit");
+        }
+        if (cache.containsKey("slowInstance")) {
+            notes.add("an instance confirms slowly");
+        }
         if (cache.containsKey("fellAt")) {
             notes.add("hit rate fell " + ago(cache, "fellAt"));
         }
@@ -143,7 +166,8 @@ record CacheReport(JsonObject answer) {
                 "HIT RATE",
                 "EVICTS",
                 "CLEARS",
-                "DELAYED WRITERS 10m");
+                "DELAYED WRITERS 10m",
+                "CONFIRMS IN");
         for (var one : instances) {
             var recent = one.getOrDefault("recent", JsonValue.EMPTY_JSON_OBJECT).asJsonObject();
             var state = one.getString("state");
@@ -156,7 +180,10 @@ record CacheReport(JsonObject answer) {
                     recent.isEmpty() ? "" : CacheText.hitRate(recent),
                     cell(recent, "removed"),
                     cell(recent, "clears"),
-                    cell(one, "delays"));
+                    cell(one, "delays"),
+                    one.containsKey("confirmMillis")
+                            ? cell(one, "confirmMillis") + (one.containsKey("slow") ? "ms (slow)" : "ms")
+                            : "");
         }
         return table;
     }

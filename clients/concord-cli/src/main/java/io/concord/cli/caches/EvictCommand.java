@@ -1,7 +1,12 @@
 package io.concord.cli.caches;
 
+import io.concord.cli.console.CommandFailure;
 import io.concord.cli.console.ExitCodes;
+import io.concord.cli.remote.OldServer;
+import io.concord.cli.remote.RemoteAnswer;
 import io.concord.cli.store.EditOptions;
+import io.concord.core.model.Escaped;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.transport.Request;
@@ -52,6 +57,12 @@ final class EvictCommand extends CacheSubcommand {
     @Option(names = "--all", description = "All values of the cache.")
     private boolean all;
 
+    @Option(
+            names = "--exact",
+            description =
+                    "Refuse if KEY is not found, instead of dropping all local values of the cache. A terminal asks.")
+    private boolean exact;
+
     @Mixin
     private EditOptions options = new EditOptions();
 
@@ -68,7 +79,26 @@ final class EvictCommand extends CacheSubcommand {
                 .with(QueryParameters.STORED_KEY, storedKey)
                 .with(QueryParameters.TAG, tag)
                 .with(QueryParameters.ALL, all ? "true" : null);
-        return show(sendToInstances(options.on(request)), this::describe);
+        boolean isCareful = key != null && (exact || terminal().keyboard() != null);
+        return show(isCareful ? sendCarefully(request) : sendToInstances(options.on(request)), this::describe);
+    }
+
+    private RemoteAnswer sendCarefully(Request request) {
+        try {
+            return sendToInstances(options.on(request.with(QueryParameters.EXACT, "true")));
+        } catch (CommandFailure e) {
+            boolean isUnsure = e.is(ErrorCode.CONFLICT);
+            if (exact || !(isUnsure || OldServer.hasRefused(e))) {
+                throw e;
+            }
+            var reason = isUnsure
+                    ? "The key was not found, or an instance did not answer. Drop"
+                    : "This server cannot check the key first. If it is not found, drop";
+            if (terminal().declines(reason + " all local values of '" + Escaped.text(String.valueOf(cache)) + "'?")) {
+                throw CommandFailure.local("cancelled; nothing was evicted", e);
+            }
+            return sendToInstances(options.on(request));
+        }
     }
 
     private String describe(JsonObject answer) {

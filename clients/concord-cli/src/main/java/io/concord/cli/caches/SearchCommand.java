@@ -44,6 +44,12 @@ abstract class SearchCommand extends CacheSubcommand {
                     .warn("these instances gave no complete answer, and may have other values: "
                             + Escaped.text(silent));
         }
+        var hidden = CacheText.list(found, "private");
+        if (!hidden.isEmpty()) {
+            terminal()
+                    .warn("these caches are private, so their instances show no keys and values: "
+                            + Escaped.text(hidden));
+        }
         boolean isIncomplete = found.getBoolean("incomplete", false);
         if (isIncomplete) {
             terminal().warn("the search ran out of time, so more values may match");

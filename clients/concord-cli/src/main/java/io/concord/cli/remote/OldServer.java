@@ -7,7 +7,14 @@ import java.util.function.Supplier;
 
 /** Explains the answer of a server whose release does not know a route or a query parameter yet. */
 public final class OldServer {
+    private static final String TOO_OLD = "the server is too old for this command.";
+
     private OldServer() {}
+
+    /** Returns whether {@link #refusing} has thrown this failure. */
+    public static boolean hasRefused(CommandFailure failure) {
+        return String.valueOf(failure.getMessage()).startsWith(TOO_OLD);
+    }
 
     /**
      * Returns the result of a request.
@@ -23,8 +30,8 @@ public final class OldServer {
             }
             throw new CommandFailure(
                     ExitCodes.REFUSED,
-                    "the server is too old for this command. Upgrade all members, then run 'concord upgrade finish'."
-                            + " It answered: " + e.getMessage());
+                    TOO_OLD + " Upgrade all members, then run 'concord upgrade finish'." + " It answered: "
+                            + e.getMessage());
         }
     }
 }

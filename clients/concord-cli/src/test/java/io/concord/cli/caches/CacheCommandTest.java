@@ -3,16 +3,25 @@ package io.concord.cli.caches;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cli.Concord;
 import io.concord.cli.Shell;
 import io.concord.cli.console.ExitCodes;
 import io.concord.cli.console.JsonValues;
+import io.concord.cli.console.Terminal;
 import io.concord.jcache.ConcordCachingProvider;
+import io.concord.jcache.api.ConcordCache;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
 import java.io.Serializable;
+import java.io.StringReader;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -90,11 +99,62 @@ class CacheCommandTest {
         "minutes":[{"time":"2026-12-29T03:08:00Z","hitRate":1},{"time":"2026-12-29T03:09:00Z","hitRate":0}],
         "instances":[{"name":"shop on web-2","state":"silent","delays":3}]}]}"""));
 
-        assertThat(report.overview()).contains("12.0%", "hit rate fell 3m ago", "delayed writers");
+        assertThat(report.overview("")).contains("12.0%", "hit rate fell 3m ago", "delayed writers");
         assertThat(report.details())
                 .contains("·█▁ now", "41ms")
                 .containsPattern("minute before +100.0%")
                 .containsPattern("shop on web-2 .*silent.* 3");
+    }
+
+    @Test
+    void the_list_is_sorted_by_loads_and_tells_an_outage_from_a_slow_instance() throws IOException {
+        var report = new CacheReport(JsonValues.object("""
+        {"time":"2026-12-29T03:12:40Z","caches":[
+        {"namespace":"few","source":"instances","lastMinute":{},"recent":{"loads":1,"loadMillis":900},"outageAt":"2026-12-29T03:09:00Z"},
+        {"namespace":"many","source":"instances","lastMinute":{},"recent":{"loads":90,"loadMillis":90},"noHits":true,"slowInstance":true}]}"""));
+
+        assertThat(report.overview("loads"))
+                .containsSubsequence("many", "never has a hit", "confirms slowly", "few", "outage 3m ago");
+        assertThat(report.overview("loadMillis")).containsSubsequence("few", "900ms", "many");
+        assertThat(shell.piped("", "cache list --sort size")).isEqualTo(ExitCodes.USAGE);
+    }
+
+    @Test
+    void a_mistyped_key_drops_all_local_values_only_in_a_script_or_after_a_yes() {
+        var settings = new Properties();
+        settings.setProperty("concord.client.timeout-millis", "30000");
+        settings.setProperty("concord.client.values", "local");
+        try (var manager = new ConcordCachingProvider()
+                .getCacheManager(URI.create(shell.store().address()), null, settings)) {
+            ConcordCache<?, ?> cache =
+                    manager.createCache("prices", new MutableConfiguration<>()).unwrap(ConcordCache.class);
+            var prices = cache.results(failure -> {});
+            prices.get("tea", () -> 9);
+
+            assertThat(shell.piped("", "cache evict prices tae --exact")).isEqualTo(ExitCodes.REFUSED);
+            assertThat(typing("n", "cache", "evict", "prices", "tae")).isNotZero();
+            assertThat(shell.err.toString()).contains("Drop all local values of 'prices'? [y/N]");
+            assertThat(prices.get("tea")).isEqualTo(9);
+
+            assertThat(typing("y", "cache", "evict", "prices", "tae")).isZero();
+            assertThat(prices.get("tea")).isNull();
+            assertThat(out("cache evict prices tae")).contains("all local values");
+        }
+    }
+
+    private int typing(String answer, String... words) {
+        var keyboard = new BufferedReader(new StringReader(answer + "\n"));
+        var terminal = new Terminal(
+                new PrintWriter(shell.out, true),
+                new PrintWriter(shell.err, true),
+                false,
+                false,
+                false,
+                false,
+                keyboard);
+        var arguments = Stream.concat(Stream.of(words), shell.access().stream()).toArray(String[]::new);
+        return Concord.commandLine(terminal, InputStream.nullInputStream(), OutputStream.nullOutputStream(), arguments)
+                .execute(arguments);
     }
 
     private String out(String line) {

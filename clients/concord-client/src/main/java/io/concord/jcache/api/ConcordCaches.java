@@ -1,7 +1,9 @@
 package io.concord.jcache.api;
 
 import io.concord.core.model.Tags;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -65,6 +67,11 @@ public interface ConcordCaches extends CacheManager {
      */
     default CompletionStage<?> prepareForTransactions() {
         return CompletableFuture.completedFuture(true);
+    }
+
+    /** Returns the time until the token in use expires, which is negative afterwards; empty if that is unknown. */
+    default Optional<Duration> tokenTimeLeft() {
+        return Optional.empty();
     }
 
     /** Returns whether this manager uses local values, and none of its open caches fails during an outage. For health checks. */

@@ -1,5 +1,6 @@
 package io.concord.jcache.api;
 
+import io.concord.core.protocol.ErrorCode;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -11,12 +12,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Tracks whether the cluster is unavailable to the caches of one manager. An outage lasts from the first operation that fails for
+ * Tracks whether the cluster is unavailable to the caches of one manager. A refused token counts, too. An outage lasts from the first operation that fails for
  * this reason until the cluster answers a probe, and is logged once. For adapters of frameworks; thread-safe.
  */
 public final class Outage {
     private static final System.Logger LOG = System.getLogger(Outage.class.getName());
     private static final Executor SOON = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
+
+    /** The cluster audits each refusal of a token. */
+    private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
     private final Supplier<CompletionStage<Void>> probe;
     private final AtomicBoolean present = new AtomicBoolean();
@@ -32,13 +36,21 @@ public final class Outage {
         return cause instanceof UnavailableException || cause instanceof IndeterminateException;
     }
 
+    /** Like {@link #isUnavailable}, but also true if the cluster refuses the token, which the next one may mend. */
+    public static boolean isTemporary(Throwable failure) {
+        return isUnavailable(failure)
+                || (cause(failure) instanceof RefusedException refused
+                        && (refused.code().equals(ErrorCode.UNAUTHORIZED.code())
+                                || refused.code().equals(ErrorCode.TOKEN_REVOKED.code())));
+    }
+
     public boolean isPresent() {
         return present.get();
     }
 
     /** Returns whether the failure is that of an outage, and records its beginning. An interrupt begins none. */
     public boolean explains(String cache, Throwable failure) {
-        var unavailable = isUnavailable(failure);
+        var unavailable = isTemporary(failure);
         if (unavailable && !(cause(failure).getCause() instanceof InterruptedException)) {
             began(cache, failure);
         }
@@ -50,19 +62,23 @@ public final class Outage {
         if (present.compareAndSet(false, true)) {
             LOG.log(
                     Level.WARNING,
-                    "The Concord cluster is unavailable. Until it answers again, caches with on-unavailable=miss find nothing,"
+                    (isUnavailable(failure)
+                                    ? "The Concord cluster is unavailable. Until it answers again,"
+                                    : "The Concord cluster refuses the token: "
+                                            + cause(failure).getMessage() + ". Until the client has a valid one,")
+                            + " caches with on-unavailable=miss find nothing,"
                             + " those with stale may return old values, and evictions are delayed. First noticed by cache '"
                             + cache + "'",
                     cause(failure));
-            probeSoon();
+            probe(SOON);
         }
     }
 
-    private void probeSoon() {
-        CompletableFuture.supplyAsync(probe, SOON)
+    private void probe(Executor after) {
+        CompletableFuture.supplyAsync(probe, after)
                 .thenAccept(answer -> answer.whenComplete((done, failure) -> {
-                    if (failure != null && isUnavailable(failure)) {
-                        probeSoon();
+                    if (failure != null && isTemporary(failure)) {
+                        probe(isUnavailable(failure) ? SOON : LATER);
                     } else {
                         ended();
                     }

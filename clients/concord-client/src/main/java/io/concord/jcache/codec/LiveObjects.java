@@ -6,6 +6,7 @@ import io.concord.core.protocol.readable.ReadableValue;
 import io.concord.core.protocol.readable.Structure;
 import io.concord.core.protocol.readable.Structure.Kind;
 import java.lang.reflect.Array;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.net.URL;
 import java.nio.ByteBuffer;
@@ -15,18 +16,18 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Currency;
 import java.util.Date;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the structure of a local value from its fields. It calls no getter and no {@code toString} of the application. */
+/** Reads the structure of a local value from its fields. It runs no code of the application, and loads nothing lazily. */
 public final class LiveObjects {
     private static final int DEPTH_MAX = 12;
     private static final int OBJECTS_MAX = 5_000;
@@ -50,7 +51,7 @@ public final class LiveObjects {
         if (value instanceof Enum<?> constant) {
             return Structure.literal(constant.getDeclaringClass().getName(), constant.name());
         }
-        if (Atoms.of(value) != null || (DeclaredTypes.isOfJdk(value.getClass()) && hasPlainText(value))) {
+        if (DeclaredTypes.isOfJdk(value.getClass()) && (Atoms.of(value) != null || hasPlainText(value))) {
             return Structure.literal(type, value);
         }
         if (count > OBJECTS_MAX || enclosing.size() > DEPTH_MAX) {
@@ -75,7 +76,7 @@ public final class LiveObjects {
                 || value instanceof Locale
                 || value instanceof Currency
                 || value instanceof URI
-                || value instanceof URL
+                || (value instanceof URL url && url.getProtocol().matches("https?|file|jar|ftp"))
                 || value instanceof Path
                 || value instanceof Class;
     }
@@ -93,22 +94,32 @@ public final class LiveObjects {
         if (HibernateValues.isNotLoaded(value) || type.contains("$HibernateProxy")) {
             return Structure.literal(type, "(lazy)");
         }
-        boolean isKnown = DeclaredTypes.isOfJdk(value.getClass())
-                || HibernateValues.isCollection(value)
-                || type.startsWith("com.google.common.collect.");
-        if (value instanceof Map<?, ?> map && (isKnown || value instanceof HashMap)) {
-            return all(
-                    Kind.MAP,
-                    type,
-                    map.entrySet().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())));
-        }
-        if (value instanceof Collection<?> elements && (isKnown || value instanceof ArrayList)) {
-            return all(Kind.LIST, type, elements.stream());
-        }
         if (value instanceof Optional<?> optional) {
             return all(Kind.TUPLE, type, optional.stream());
         }
-        return isKnown || value instanceof AutoCloseable ? Structure.literal(type, "(" + type + ")") : fields(value);
+        var elements = OwnElements.of(HibernateValues.isCollection(value) ? wrapped(value) : value);
+        if (elements != null) {
+            return all(value instanceof Map ? Kind.MAP : Kind.LIST, type, elements);
+        }
+        if (DeclaredTypes.isOfJdk(value.getClass()) && (value instanceof Collection || value instanceof Map)) {
+            return Structure.literal(type, "(a wrapper or view, which is not read)");
+        }
+        return DeclaredTypes.isOfJdk(value.getClass())
+                        || value instanceof AutoCloseable
+                        || HibernateValues.isCollection(value)
+                        || Proxy.isProxyClass(value.getClass())
+                ? Structure.literal(type, "(" + type + ")")
+                : fields(value);
+    }
+
+    /** Returns the collection within one of Hibernate, whose own methods may use its session. */
+    private static Object wrapped(Object collection) throws IllegalAccessException {
+        for (var field : ObjectShape.instanceFields(collection.getClass())) {
+            if (field.getName().matches("bag|collection|list|map|set|values") && field.trySetAccessible()) {
+                return Objects.requireNonNullElse(field.get(collection), List.of());
+            }
+        }
+        return "unknown";
     }
 
     private Structure all(Kind kind, String type, Stream<?> parts) {

@@ -143,6 +143,9 @@ final class RegionCache {
 
     @Nullable Object get(Object key) {
         if (isBypassed(key)) {
+            if (policy.isOffline()) {
+                parts.shared().skipped();
+            }
             parts.shared().count(false, System.nanoTime());
             return null;
         }

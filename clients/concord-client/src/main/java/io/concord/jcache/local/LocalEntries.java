@@ -117,7 +117,10 @@ public final class LocalEntries implements ResultStore {
         shared.requireOpen();
         var named = keys.name(shared.stored(Objects.requireNonNull(key, "key")));
         if (named.ambiguity() != null) {
-            cache.warnOnce("drops the values of some keys at each eviction of any key", named.ambiguity());
+            // The reason can quote the key.
+            cache.warnOnce(
+                    "drops the values of some keys at each eviction of any key",
+                    isPrivate() ? "one has the class " + key.getClass().getName() : named.ambiguity());
         }
         versions.keysOf(named);
         return new LocalSlot(this, state, key, named, caller);
@@ -232,7 +235,24 @@ public final class LocalEntries implements ResultStore {
         if (key != null && !key.isExact() && key.isIdentified()) {
             cache.expectChange(key.name(), key.hash());
         }
-        return subscription.evict(new OwnChange(cache, namesOf(scope), check), noticed, throughLog);
+        return subscription.evict(
+                new OwnChange(cache, namesOf(scope), check),
+                noticed,
+                isPrivate() && scope instanceof Scope.One one ? () -> clearInstead(one, noticed) : throughLog);
+    }
+
+    /** The log would store a private key. */
+    private <T> CompletionStage<T> clearInstead(Scope.One key, LongFunction<T> evicted) {
+        return shared.discardUnlogged(key).thenApply(cleared -> {
+            cache.warnOnce(
+                    "is private, so each eviction clears it for now",
+                    "its evictions need the log, as during an upgrade or beside shared values");
+            return evicted.apply(Put.CHANGED);
+        });
+    }
+
+    boolean isPrivate() {
+        return subscription.isPrivate;
     }
 
     /**
@@ -299,6 +319,11 @@ public final class LocalEntries implements ResultStore {
         return routed.isDone() && subscription.isDirect()
                 ? routed
                 : routed.thenCompose(known -> whenOpen().thenApply(open -> true));
+    }
+
+    @Override
+    public void skipped() {
+        shared.skipped();
     }
 
     @Override

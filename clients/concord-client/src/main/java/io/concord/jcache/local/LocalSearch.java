@@ -1,5 +1,6 @@
 package io.concord.jcache.local;
 
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tag;
@@ -29,6 +30,9 @@ public record LocalSearch(LocalEntries entries, CacheActivity activity) {
         if (question.startsWith(EntryQuery.TYPED_KEY)) {
             return typedAs(question.substring(EntryQuery.TYPED_KEY.length())).encoded();
         }
+        if (entries.isPrivate()) {
+            return LocalMatches.PRIVATE;
+        }
         return EntryQuery.decode(question).map(query -> search(query).encoded()).orElse("");
     }
 
@@ -40,7 +44,10 @@ public record LocalSearch(LocalEntries entries, CacheActivity activity) {
             var entry = each.next();
             var name = name(entry);
             if (name.equals(typed) || key(entry, name).isTypedAs(typed)) {
-                rows.add(new LocalMatches.Row(name, "", "", Structure.OMITTED));
+                var shown = entries.isPrivate()
+                        ? CacheKeys.standInFor(new Key(name)).text()
+                        : name;
+                rows.add(new LocalMatches.Row(shown, "", "", Structure.OMITTED));
             }
         }
         return new LocalMatches(rows, false, each.hasNext());

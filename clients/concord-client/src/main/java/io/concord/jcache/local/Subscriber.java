@@ -189,8 +189,9 @@ final class Subscriber {
             term = reader.term();
             recovery = reader.recovery();
         }
-        sends.forEach(Runnable::run);
+        // A transaction that begins after a confirmation must find the new stamp.
         afterStep.run();
+        sends.forEach(Runnable::run);
         return result;
     }
 

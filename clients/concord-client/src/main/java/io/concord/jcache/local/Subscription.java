@@ -8,6 +8,7 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome.Stamped;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.operation.NamespaceOpening;
+import io.concord.jcache.setup.CacheSetup;
 import io.concord.transport.StoreConnection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ public final class Subscription implements AutoCloseable {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     final LocalCaches all;
+    final boolean isPrivate;
     private final StoreConnection connection;
     private final NamespaceOpening opening;
     private final LocalCache cache;
@@ -38,11 +40,12 @@ public final class Subscription implements AutoCloseable {
 
     private record Sent(Object batch, CompletionStage<Long> answer) {}
 
-    public Subscription(LocalCaches all, Namespace namespace, NamespaceOpening opening, long entriesMax) {
+    public Subscription(LocalCaches all, Namespace namespace, NamespaceOpening opening, CacheSetup setup) {
+        this.isPrivate = setup.isPrivate();
         this.all = all;
         this.connection = all.subscriber.connection;
         this.opening = opening;
-        this.cache = all.open(namespace, entriesMax);
+        this.cache = all.open(namespace, setup.localEntriesMax());
     }
 
     public LocalCache cache() {
@@ -116,7 +119,7 @@ public final class Subscription implements AutoCloseable {
                 ? DONE
                 : validate()
                         .exceptionallyCompose(failure ->
-                                Outage.isUnavailable(failure) ? CompletableFuture.failedFuture(failure) : DONE);
+                                Outage.isTemporary(failure) ? CompletableFuture.failedFuture(failure) : DONE);
     }
 
     /**
@@ -160,9 +163,9 @@ public final class Subscription implements AutoCloseable {
             return false;
         }
         retryAtNanos.set(connection.nanoTime() + RETRY_NANOS);
-        tooOld = true;
+        tooOld = !isPrivate;
         cache.warnOnce(
-                "shares its values for now",
+                isPrivate ? "is private, so it keeps no values for now" : "shares its values for now",
                 "values=local takes effect after the cluster is upgraded and 'concord upgrade finish' has run");
         return true;
     }

@@ -3,6 +3,7 @@ package io.concord.jcache.management;
 import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.readable.EntryQuery;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import java.util.EnumMap;
 import java.util.List;
@@ -82,6 +83,7 @@ public final class CacheActivity {
     }
 
     public void notRead(Throwable failure) {
+        add(Count.UNAVAILABLE, Outage.isTemporary(failure) ? 1 : 0);
         problem("a read failed: " + kind(failure));
     }
 

@@ -48,6 +48,8 @@ public final class Reporter implements AutoCloseable {
 
         @Nullable Status reportedStatus;
 
+        String lacking = "";
+
         Source(Namespace namespace, CacheActivity activity, Supplier<Status> status) {
             this.namespace = namespace;
             this.activity = activity;
@@ -194,9 +196,21 @@ public final class Reporter implements AutoCloseable {
         if (!response.get("known").isTrue()) {
             refreshAtNanos = System.nanoTime();
         }
+        InstanceReportJson.lacking(response).forEach(this::warnOfLack);
         var before = asked;
         asked = InstanceReportJson.questions(response);
         return asked.stream().filter(question -> !before.contains(question)).toList();
+    }
+
+    private void warnOfLack(Namespace namespace, String text) {
+        for (var source : sources) {
+            if (source.namespace.equals(namespace) && !source.lacking.equals(text)) {
+                source.lacking = text;
+                LOG.log(
+                        Level.WARNING,
+                        "cache '" + namespace + "' lacks a permission: " + text.replaceAll("\\p{Cntrl}", "?"));
+            }
+        }
     }
 
     private Stream<Answer> answers(Question question) {

@@ -26,8 +26,23 @@ import java.util.concurrent.CompletionStage;
  * @param left the time limit of each request
  */
 public record BulkRemovals(StoreConnection connection, Duration left) {
+    /** Evicts a tag from the caches with a prefix. Below format level 5, the cluster takes the pattern for a name, so it evicts from all. */
+    public CompletionStage<Reply> evict(Tag tag, String prefix) {
+        if (prefix.isEmpty()) {
+            return evict(tag);
+        }
+        return connection
+                .write(
+                        new DeleteTagged(tag, Optional.of(new Namespace(prefix + Namespace.WILDCARD)), false, true),
+                        left)
+                .exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.NAMESPACE_NOT_FOUND)
+                                || OpeningRequest.isTooOld(failure)
+                        ? evict(tag)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
     /** Below format level 4, the cluster also removes plain entries with the tag. */
-    public CompletionStage<Reply> evict(Tag tag) {
+    private CompletionStage<Reply> evict(Tag tag) {
         return connection
                 .write(new DeleteTagged(tag, Optional.empty(), false, true), left)
                 .exceptionallyCompose(failure -> OpeningRequest.isTooOld(failure)

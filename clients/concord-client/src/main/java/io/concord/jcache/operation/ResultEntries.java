@@ -1,8 +1,10 @@
 package io.concord.jcache.operation;
 
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Precondition;
+import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.codec.MethodKeys;
@@ -206,6 +208,11 @@ public final class ResultEntries implements ResultStore {
     }
 
     @Override
+    public void skipped() {
+        activity().add(Count.UNAVAILABLE, 1);
+    }
+
+    @Override
     public void notRead(Throwable failure) {
         activity().notRead(failure);
     }
@@ -231,5 +238,19 @@ public final class ResultEntries implements ResultStore {
         return scope instanceof Scope.One one
                 ? background.access().delete(one.name(), Precondition.none(), false)
                 : background.access().deleteAll(range(), false);
+    }
+
+    /** Evicts more than a key, so that the log gets its name only if it has that already. */
+    public CompletionStage<?> discardUnlogged(Scope.One key) {
+        if (mayLoseEntries()) {
+            return discard(Scope.ALL);
+        }
+        return background
+                .access()
+                .deleteAll(CacheKeys.LOCAL_VALUES, false)
+                .thenCompose(dropped -> requests.read(key.name()))
+                .thenCompose(entry -> !entry.isPresent()
+                        ? CompletableFuture.completedFuture(true)
+                        : discard(key).thenApply(done -> true));
     }
 }

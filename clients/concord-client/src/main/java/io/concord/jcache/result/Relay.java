@@ -1,8 +1,8 @@
 package io.concord.jcache.result;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Sends the evictions of a manager's direct caches as notices, which need no commit. No method blocks. */
 public interface Relay {

@@ -80,6 +80,7 @@ public final class ResultState {
     /** Does not count the read. */
     CompletionStage<ReadResult> read(Slot slot, Supplier<CompletionStage<ReadResult>> read) {
         if (policy.isOffline()) {
+            store.skipped();
             return CompletableFuture.completedFuture(offline(slot));
         }
         var readResult = isSettled(slot.scope()) || !has(Safeguard.EVICT_BEFORE_READ)

@@ -28,6 +28,9 @@ public interface ResultStore extends Relay.Store {
         return Stages.DONE;
     }
 
+    /** Counts a read that has not asked the cluster, because of an outage. */
+    default void skipped() {}
+
     /** Like {@link #whenOpen}, but also waits until {@link #relay} is current. Fails in an outage. */
     default CompletionStage<?> whenRouted() {
         return Stages.DONE;

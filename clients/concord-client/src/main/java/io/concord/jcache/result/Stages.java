@@ -1,12 +1,10 @@
 package io.concord.jcache.result;
 
-import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.IndeterminateException;
-import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.UnavailableException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -65,9 +63,6 @@ final class Stages {
 
     /** Returns whether a later eviction may succeed, as after an outage or with a renewed token. */
     static boolean isRetryable(Throwable failure) {
-        return isOutage(failure)
-                || (cause(failure) instanceof RefusedException refused
-                        && Set.of(ErrorCode.UNAUTHORIZED.code(), ErrorCode.TOKEN_REVOKED.code())
-                                .contains(refused.code()));
+        return Outage.isTemporary(failure);
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param evictableIfEmpty whether a namespace without entries becomes evictable if {@code eviction} leaves that open
  * @param sharesValues whether hits of the near cache return the same mutable object
  * @param localEntriesMax the limit of local values in this instance; positive
+ * @param isPrivate whether local keys and values must not leave this instance
  */
 public record CacheSetup(
         ExpiryPolicy expiry,
@@ -22,7 +23,8 @@ public record CacheSetup(
         boolean evictableIfEmpty,
         NearSettings.Mode nearCache,
         boolean sharesValues,
-        int localEntriesMax) {
+        int localEntriesMax,
+        boolean isPrivate) {
     /** Returns whether the policy is the one of a configuration that sets none. */
     public static boolean isUnset(ExpiryPolicy policy) {
         return policy.getClass() == EternalExpiryPolicy.class;

@@ -118,7 +118,24 @@ public final class SetupResolver {
                 evictableIfEmpty,
                 ofCache(near.modes()).orElse(near.mode()),
                 ofCache(near.sharing()).orElse(false),
-                (int) Math.min(localMax, Integer.MAX_VALUE));
+                (int) Math.min(localMax, Integer.MAX_VALUE),
+                isPrivate());
+    }
+
+    /** The keys of Hibernate's timestamps are the names of tables, and earlier clients must read them. */
+    private boolean isPrivate() {
+        return !name.matches(TIMESTAMPS)
+                && chosen(client.contents(), Optional.<String>empty(), word -> word)
+                        .equals(Optional.of("PRIVATE"));
+    }
+
+    /** Notes that cached methods store their keys and values in the cluster. */
+    public void noteShared() {
+        if (isPrivate()) {
+            ignored(
+                    "contents=private",
+                    "its keys and values are in the cluster; set values=local, or contents=visible for this cache");
+        }
     }
 
     private static Optional<Boolean> evictable(Eviction given) {
@@ -174,6 +191,7 @@ public final class SetupResolver {
     public void noteDirectUse() {
         if (!usedDirectly) {
             usedDirectly = true;
+            noteShared();
             if (isLocal()) {
                 warn(
                         "cache '" + name
@@ -223,8 +241,11 @@ public final class SetupResolver {
                                 word(setup.nearCache()),
                                 false,
                                 setup.nearCache() == NearSettings.Mode.OFF));
+        if (isLocal && setup.isPrivate()) {
+            all.add(described(Setting.CONTENTS, "private", false, false));
+        }
         modes.forEach(mode -> all.add(described(
-                "on-unavailable",
+                Setting.ON_UNAVAILABLE,
                 mode.onUnavailable(),
                 mode.isLocal() ? OnUnavailable.MISS : OnUnavailable.FAIL,
                 client.onUnavailable())));

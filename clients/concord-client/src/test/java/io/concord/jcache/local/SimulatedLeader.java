@@ -55,7 +55,7 @@ final class SimulatedLeader {
 
     void serve(ToLeader request, Consumer<Outcome> answer) {
         var listen = request.listen();
-        board.heard(world.has(Bug.CONFIRM_OTHER_TERM) ? inOwnTerm(listen) : listen, SimulatedMembers.AUTHOR);
+        board.heard(world.has(Bug.CONFIRM_OTHER_TERM) ? inOwnTerm(listen) : listen, SimulatedMembers.AUTHOR, world.now);
         Runnable ended = () -> answer.accept(news(listen));
         if (request instanceof Notify notify
                 && notify.term() != board.term()

@@ -96,6 +96,9 @@ final class AuditedOperation implements DataOperation.Handler<AuditEvent>, Admin
     public AuditEvent deleteTagged(DataOperation.DeleteTagged deleteTagged) {
         return named("delete-tagged")
                 .with("namespace", deleteTagged.namespace().map(Namespace::name))
+                .with(
+                        "within",
+                        deleteTagged.within().stream().map(Namespace::name).reduce((one, next) -> one + ", " + next))
                 .with("tag", deleteTagged.tag().text());
     }
 

@@ -34,6 +34,12 @@ record AuditedQuery(Map<String, String> names) {
         return new AuditedQuery(names);
     }
 
+    AuditedQuery withoutKey() {
+        var others = new LinkedHashMap<>(names);
+        others.remove(QueryParameters.KEY);
+        return new AuditedQuery(others);
+    }
+
     /** Adds the parameters as they came over the wire, because decoding could fail. */
     AuditEvent addTo(AuditEvent event) {
         names.forEach((name, value) -> event.with("query." + name, value));

@@ -8,6 +8,7 @@ import io.concord.core.operation.Operation;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Refusal;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.core.protocol.Routes;
 import io.concord.server.audit.AuditEvent;
 import io.concord.server.audit.AuditKind;
 import io.concord.server.audit.AuditLog;
@@ -43,6 +44,7 @@ public final class RequestAuditRecord implements AuditRecord {
     private @Nullable String call;
     private boolean keepsLoans;
     private boolean isAlwaysRecorded;
+    private boolean namesVisibleKey;
     private @Nullable TakenLock takenLock;
 
     private record TakenLock(Author holder, long token) {}
@@ -117,6 +119,11 @@ public final class RequestAuditRecord implements AuditRecord {
     @Override
     public synchronized void controlsCache() {
         isAlwaysRecorded = true;
+    }
+
+    @Override
+    public synchronized void namesVisibleKey() {
+        namesVisibleKey = true;
     }
 
     @Override
@@ -226,7 +233,8 @@ public final class RequestAuditRecord implements AuditRecord {
                 .with("port", line.port())
                 .with("method", line.method())
                 .with("path", path.substring(0, Math.min(path.length(), PATH_CHARACTERS_MAX)));
-        return AuditedQuery.of(line.query()).addTo(event);
+        var query = AuditedQuery.of(line.query());
+        return (path.contains(Routes.CACHES + "/") && !namesVisibleKey ? query.withoutKey() : query).addTo(event);
     }
 
     /** Returns the random id that all lines of this request share. */

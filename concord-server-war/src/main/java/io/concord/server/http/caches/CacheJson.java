@@ -21,13 +21,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The caches as JSON, at one moment. */
 final class CacheJson {
     private static final String COHERENT = "near-coherent";
+    private static final long SLOW_MILLIS = 10;
+    private static final long SLOW_FACTOR = 3;
 
     /** A holder or a subscriber. */
     private record Client(Author author, String name, String mode) {
@@ -40,6 +46,7 @@ final class CacheJson {
     private final CacheReports reports;
     private final long nowMillis;
     private final List<Client> delays = new ArrayList<>();
+    private final Map<Client, Long> lagsMillis = new HashMap<>();
 
     CacheJson(KeyspaceView view, CacheReports reports) {
         this.view = view;
@@ -51,6 +58,12 @@ final class CacheJson {
         reports.host()
                 .lateSubscribers()
                 .forEach(late -> delays.add(new Client(late.author(), late.client(), InstanceReport.Cache.LOCAL)));
+        reports.host()
+                .lagsMillis()
+                .forEach((id, millis) -> view.subscriptions()
+                        .find(id)
+                        .ifPresent(one -> lagsMillis.put(
+                                new Client(one.author(), one.client(), InstanceReport.Cache.LOCAL), millis)));
     }
 
     JsonObjectBuilder head() {
@@ -75,7 +88,7 @@ final class CacheJson {
         var instances = JSON.createArrayBuilder();
         users.forEach(user -> instances.add(reporting(user)));
         unreported(summary.namespace(), users)
-                .forEach(client -> instances.add(instance(client.name(), client, "active")
+                .forEach(client -> instances.add(withLag(instance(client.name(), client, "active"), client::equals)
                         .add("delays", Collections.frequency(delays, client))));
         return overview(summary, users, trend)
                 .add("minutes", minutes)
@@ -140,7 +153,41 @@ final class CacheJson {
                     Duration.ofMillis(summary.eviction().maxAgeMillis()).toString());
         }
         trend.fellAt().ifPresent(minute -> cache.add("fellAt", minute(minute)));
-        return cache;
+        trend.outageAt().ifPresent(minute -> cache.add("outageAt", minute(minute)));
+        flag(cache, "noHits", trend.hasNoHits());
+        flag(cache, "private", users.stream().anyMatch(user -> user.cache().isPrivate()));
+        return flag(
+                cache,
+                "slowInstance",
+                isSlow(client -> others.contains(client)
+                        || active.stream().anyMatch(user -> subscriberOf(user).test(client))));
+    }
+
+    private static JsonObjectBuilder flag(JsonObjectBuilder json, String name, boolean isSet) {
+        return isSet ? json.add(name, true) : json;
+    }
+
+    private OptionalLong lagMillis(Predicate<Client> instance) {
+        return lagsMillis.entrySet().stream()
+                .filter(lag -> instance.test(lag.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .max();
+    }
+
+    private static Predicate<Client> subscriberOf(User user) {
+        return client -> user.cache().isLocal() && client.belongsTo(user);
+    }
+
+    /** If all instances are slow, the network or the leader is to blame. */
+    private boolean isSlow(Predicate<Client> instance) {
+        long own = lagMillis(instance).orElse(0);
+        return own >= SLOW_MILLIS
+                && (lagsMillis.size() == 1 || own >= SLOW_FACTOR * Collections.min(lagsMillis.values()));
+    }
+
+    private JsonObjectBuilder withLag(JsonObjectBuilder json, Predicate<Client> instance) {
+        lagMillis(instance).ifPresent(millis -> json.add("confirmMillis", millis));
+        return flag(json, "slow", isSlow(instance));
     }
 
     /** Returns the clients that writers wait for, and of which this member has no report. */
@@ -173,6 +220,7 @@ final class CacheJson {
                 .add("localEntries", cache.localEntries())
                 .add("delays", delaysOf(user))
                 .add("recent", counts(user.recent()));
+        withLag(json, subscriberOf(user));
         return cache.problem().isEmpty() ? json : json.add("problem", cache.problem());
     }
 

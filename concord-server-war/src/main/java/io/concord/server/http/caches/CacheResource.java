@@ -16,11 +16,13 @@ import io.concord.server.config.NodeConfig;
 import io.concord.server.http.entries.EntryResponses;
 import io.concord.server.http.entries.StoreResource;
 import io.concord.server.http.json.JsonBody;
+import io.concord.server.service.CacheGrants;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.StoreService;
 import io.concord.server.service.cache.CacheReports;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -79,12 +81,13 @@ public class CacheResource extends StoreResource {
     public Response reportCaches(InputStream body) {
         store.requireAnything(caller(), requests.deadline(query(TIMEOUT)));
         var view = store.readStale(caller(), List.of(), found -> true);
-        var report = report(body)
-                .only(name -> view.namespace(name).isPresent() && allows(view, Permission.some(Verb.READ, name)));
+        var whole = report(body);
+        var report =
+                whole.only(name -> view.namespace(name).isPresent() && allows(view, Permission.some(Verb.READ, name)));
         caller().auditRecord().keepsLoans();
         boolean known = reports.accept(caller().author(), report);
         var questions = JSON.createArrayBuilder();
-        for (var question : reports.questions().about(name -> allows(view, Permission.whole(Verb.READ, name)))) {
+        for (var question : reports.questions().about(name -> mayBeAsked(view, name))) {
             var names = question.namespaces().stream().map(Namespace::name).toList();
             questions.add(JSON.createObjectBuilder()
                     .add("id", question.id())
@@ -94,8 +97,28 @@ public class CacheResource extends StoreResource {
         return EntryResponses.json(JSON.createObjectBuilder()
                         .add("known", known)
                         .add("questions", questions)
+                        .add("lacking", lacking(view, whole))
                         .build())
                 .build();
+    }
+
+    /** A question can have a private key that an operator has typed, which a mere reader must not get. */
+    private boolean mayBeAsked(KeyspaceView view, Namespace cache) {
+        return allows(view, Permission.whole(Verb.READ, cache))
+                && (allows(view, Permission.whole(Verb.WRITE, cache))
+                        || !LocalInstances.mayBePrivate(cache, view, reports));
+    }
+
+    private JsonArrayBuilder lacking(KeyspaceView view, InstanceReport report) {
+        var grants = new CacheGrants(caller(), store.access().of(caller().identity(), view.rules()));
+        var lacking = JSON.createArrayBuilder();
+        report.caches().stream()
+                .filter(InstanceReport.Cache::hasResults)
+                .forEach(cache -> grants.lackingIn(cache.namespace())
+                        .ifPresent(text -> lacking.add(JSON.createObjectBuilder()
+                                .add("namespace", cache.namespace().name())
+                                .add("text", text))));
+        return lacking;
     }
 
     private InstanceReport report(InputStream body) {

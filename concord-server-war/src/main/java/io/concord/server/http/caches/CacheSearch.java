@@ -37,6 +37,7 @@ final class CacheSearch {
     private final Matches<Entry> ranking;
     private final List<Found> found = new ArrayList<>();
     private final Set<String> unanswered = new TreeSet<>();
+    private final Set<String> privateCaches = new TreeSet<>();
     private boolean more;
     private boolean incomplete;
 
@@ -96,6 +97,9 @@ final class CacheSearch {
         for (var answer : answers.answers()) {
             var rows = caches.computeIfAbsent(answer.namespace(), name -> new LinkedHashMap<>());
             var matches = LocalMatches.decode(answer.text()).orElse(new LocalMatches(List.of(), false, true));
+            if (answer.text().equals(LocalMatches.PRIVATE)) {
+                privateCaches.add(answer.namespace().name());
+            }
             more |= matches.more();
             if (matches.incomplete()) {
                 unanswered.add(answer.instance());
@@ -144,6 +148,7 @@ final class CacheSearch {
                 .add("more", more || incomplete)
                 .add("incomplete", incomplete)
                 .add("unanswered", JSON.createArrayBuilder(unanswered))
+                .add("private", JSON.createArrayBuilder(privateCaches))
                 .build();
     }
 }

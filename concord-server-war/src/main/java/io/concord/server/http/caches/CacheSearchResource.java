@@ -77,6 +77,11 @@ public class CacheSearchResource extends StoreResource {
                     .filter(cache -> asksInstances)
                     .map(NamespaceSummary::namespace)
                     .collect(Collectors.toSet());
+            if (asked.stream()
+                    .anyMatch(cache ->
+                            !LocalInstances.of(cache, view, reports).ids().isEmpty())) {
+                caller.auditRecord().controlsCache();
+            }
             return shared.thenCombine(reports.questions().ask(asked, wanted.encoded()), CacheSearch::addLocal)
                     .thenCompose(search -> thread.run(() -> search.json(requests.deadline(query))))
                     .thenApply(body -> EntryResponses.json(body).build());

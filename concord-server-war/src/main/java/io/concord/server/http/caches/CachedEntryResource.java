@@ -53,11 +53,22 @@ public class CachedEntryResource extends StoreResource {
         var namespace = new Namespace(query.required(QueryParameters.NAMESPACE, ROUTE));
         var key = new Key(query.required(QueryParameters.KEY, ROUTE));
         var deadline = requests.deadline(query);
-        return store.read(caller(), List.of(Permission.whole(Verb.READ, namespace)), deadline)
-                .thenCompose(view -> view.get(
-                                CacheSearchResource.existing(view, namespace).namespace(), key)
-                        .map(entry -> shared(namespace, entry))
-                        .orElseGet(() -> local(namespace, key, deadline)))
+        var caller = caller();
+        return store.read(caller, List.of(Permission.whole(Verb.READ, namespace)), deadline)
+                .thenCompose(view -> {
+                    var entry = view.get(
+                            CacheSearchResource.existing(view, namespace).namespace(), key);
+                    if (entry.isPresent()
+                            || !LocalInstances.mayBePrivate(
+                                    namespace, view, store.cacheUse().reports())) {
+                        caller.auditRecord().namesVisibleKey();
+                    }
+                    if (entry.isPresent()) {
+                        return shared(namespace, entry.get());
+                    }
+                    caller.auditRecord().controlsCache();
+                    return local(namespace, key, deadline);
+                })
                 .thenApply(body -> EntryResponses.json(body).build());
     }
 
@@ -86,6 +97,11 @@ public class CachedEntryResource extends StoreResource {
             var found = new CacheSearch(store, query).addLocal(answers).json(deadline);
             if (!found.getJsonArray("entries").isEmpty()) {
                 return found.getJsonArray("entries").getJsonObject(0);
+            }
+            if (!found.getJsonArray("private").isEmpty()) {
+                throw new RequestFailure(
+                        ErrorCode.NOT_FOUND,
+                        "the cache '" + namespace + "' is private, so its instances show no keys and values");
             }
             int silent = found.getJsonArray("unanswered").size();
             throw new RequestFailure(

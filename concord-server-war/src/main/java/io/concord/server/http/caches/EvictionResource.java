@@ -55,6 +55,7 @@ public class EvictionResource extends StoreResource {
             QueryParameters.STORED_KEY,
             QueryParameters.TAG,
             QueryParameters.ALL,
+            QueryParameters.EXACT,
             QueryParameters.TIMEOUT);
 
     private final SearchThread thread;
@@ -73,7 +74,8 @@ public class EvictionResource extends StoreResource {
         var query = query(PARAMETERS);
         requireOneSelection(query);
         var namespace = query.single(QueryParameters.NAMESPACE).map(Namespace::new);
-        var typed = query.single(QueryParameters.KEY).map(text -> new TypedKey(named(query), text));
+        boolean isExact = query.flag(QueryParameters.EXACT);
+        var typed = query.single(QueryParameters.KEY).map(text -> new TypedKey(named(query), text, isExact));
         var known = typed.isEmpty() ? Optional.of(operation(query, namespace)) : Optional.<DataOperation>empty();
         var needed = new ArrayList<>(List.of(
                 namespace.map(name -> Permission.whole(Verb.DELETE, name)).orElse(Permission.everything(Verb.DELETE))));
@@ -87,8 +89,11 @@ public class EvictionResource extends StoreResource {
                     .flatMap(name -> LocalInstances.of(name, view, reports).ids().stream())
                     .distinct()
                     .count();
+            if (typed.isPresent() && !LocalInstances.mayBePrivate(typed.get().namespace(), view, reports)) {
+                write.caller().auditRecord().namesVisibleKey();
+            }
             return typed.map(key -> key.eviction(view, reports, thread, write.deadline()))
-                    .orElseGet(() -> CompletableFuture.completedFuture(known.orElseThrow()))
+                    .orElseGet(() -> CompletableFuture.completedFuture(withoutKey(known.orElseThrow(), view)))
                     .thenCompose(operation -> evict(write, operation, view, instances));
         });
     }
@@ -122,6 +127,25 @@ public class EvictionResource extends StoreResource {
                             + "' is not the stored key of a cached value, which looks like 'l:4711'; give it as 'key', or delete it as a plain entry");
         }
         return new DataOperation.Delete(new EntryName(named(query), key), Precondition.none(), false);
+    }
+
+    /** Keeps the stored key of a private cache out of the log. */
+    private DataOperation withoutKey(DataOperation operation, KeyspaceView view) {
+        if (!(operation instanceof DataOperation.Delete delete)
+                || view.get(delete.at()).isPresent()) {
+            return operation;
+        }
+        var cache = delete.at().namespace();
+        // A stand-in would miss a shared entry that is stored meanwhile. A direct cache gets none.
+        if (view.subscriptions().isDirect(cache)
+                ? !LocalInstances.mayBePrivate(cache, view, reports)
+                : reports.users(cache).stream().noneMatch(user -> user.cache().isPrivate())) {
+            return operation;
+        }
+        return view.subscriptions().knowNotices()
+                ? new DataOperation.Delete(
+                        new EntryName(cache, CacheKeys.standInFor(delete.at().key())), Precondition.none(), false)
+                : new DataOperation.DeleteRange(cache, CacheKeys.LOCAL_VALUES, true);
     }
 
     /** A retry finds other stored keys than its first attempt. It evicts again under a new id, which does no harm. */

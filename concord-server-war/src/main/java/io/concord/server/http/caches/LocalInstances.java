@@ -1,5 +1,6 @@
 package io.concord.server.http.caches;
 
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Namespace;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Subscriber;
@@ -13,13 +14,27 @@ record LocalInstances(List<String> ids) {
         var users = reports.users(namespace).stream()
                 .filter(user -> user.cache().isLocal() && !user.cache().closed())
                 .toList();
-        var unreported = view.subscriptions().all().stream()
+        var unreported = unreported(namespace, view, users);
+        return new LocalInstances(
+                Stream.concat(users.stream().map(user -> user.instance().id()), unreported)
+                        .toList());
+    }
+
+    /** Returns whether a key of the cache may be a secret. That is so until an instance or an entry shows otherwise. */
+    static boolean mayBePrivate(Namespace namespace, KeyspaceView view, CacheReports reports) {
+        var users = reports.users(namespace);
+        return users.stream().anyMatch(user -> user.cache().isPrivate())
+                || unreported(namespace, view, users).findAny().isPresent()
+                || (users.isEmpty()
+                        && CacheKeys.RANGES.stream()
+                                .allMatch(keys -> view.range(namespace, keys).count() == 0));
+    }
+
+    private static Stream<String> unreported(Namespace namespace, KeyspaceView view, List<CacheReports.User> users) {
+        return view.subscriptions().all().stream()
                 .filter(subscriber -> subscriber.has(namespace))
                 .map(Subscriber::client)
                 .filter(client ->
                         users.stream().noneMatch(user -> user.instance().owns(client)));
-        return new LocalInstances(
-                Stream.concat(users.stream().map(user -> user.instance().id()), unreported)
-                        .toList());
     }
 }

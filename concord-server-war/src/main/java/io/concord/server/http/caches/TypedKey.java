@@ -10,6 +10,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.model.Precondition;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Transaction;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.readable.EntryQuery;
 import io.concord.core.protocol.readable.LocalMatches;
 import io.concord.core.protocol.readable.ReadableKey;
@@ -17,7 +18,6 @@ import io.concord.core.state.KeyspaceView;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.UnavailableException;
-import io.concord.server.service.cache.CacheRemovals;
 import io.concord.server.service.cache.CacheReports;
 import io.concord.server.service.cache.InstanceQuestions;
 import java.util.ArrayList;
@@ -30,8 +30,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * A key as a person types it. The text does not tell the stored key, so the cluster and the instances search for it. If they may
  * have missed it, all local values and running loads of the cache are dropped, too.
+ *
+ * @param isExact whether to refuse the eviction instead
  */
-record TypedKey(Namespace namespace, String text) {
+record TypedKey(Namespace namespace, String text, boolean isExact) {
     private static final int CHARS_MAX = 2_048;
     private static final int MATCHES_MAX = 100;
 
@@ -58,7 +60,17 @@ record TypedKey(Namespace namespace, String text) {
                     for (var answer : answers) {
                         isCertain &= addLocal(answer.text(), keys);
                     }
-                    return removal(keys, isCertain && !keys.isEmpty());
+                    isCertain &= !keys.isEmpty()
+                            && (view.subscriptions().knowNotices()
+                                    || keys.stream().noneMatch(CacheKeys::isStandIn));
+                    if (isExact && instances > 0 && !isCertain) {
+                        throw new RequestFailure(
+                                ErrorCode.CONFLICT,
+                                (answers.size() < instances ? "an instance did not answer" : "the key was not found")
+                                        + ", so nothing was evicted from '" + namespace
+                                        + "'; check the key, or evict without 'exact', which drops all local values of the cache");
+                    }
+                    return removal(keys, isCertain);
                 })));
     }
 
@@ -80,13 +92,14 @@ record TypedKey(Namespace namespace, String text) {
         return keys;
     }
 
-    /** Returns whether the answer is complete. Checks each key, because an instance may lack the permission to evict. */
+    /** Returns whether the answer is complete. Checks each key that could name an entry, because an instance may lack the permission to evict. */
     private boolean addLocal(String answer, Set<Key> keys) {
         var found = LocalMatches.decode(answer).orElse(new LocalMatches(List.of(), false, true));
         try {
             for (var row : found.rows()) {
                 var key = new Key(row.storedKey());
-                if (keys.size() >= MATCHES_MAX || !matches(key, ReadableKey.of(key.text()))) {
+                if (keys.size() >= MATCHES_MAX
+                        || !(CacheKeys.isStandIn(key) || matches(key, ReadableKey.of(key.text())))) {
                     return false;
                 }
                 keys.add(key);
@@ -106,7 +119,7 @@ record TypedKey(Namespace namespace, String text) {
         keys.forEach(
                 key -> steps.add(new DataOperation.Delete(new EntryName(namespace, key), Precondition.none(), false)));
         if (!isCertain) {
-            steps.add(new DataOperation.DeleteRange(namespace, CacheRemovals.LOCAL_VALUES, true));
+            steps.add(new DataOperation.DeleteRange(namespace, CacheKeys.LOCAL_VALUES, true));
         }
         return new Transaction(List.of(), steps, List.of());
     }

@@ -63,7 +63,7 @@ public class NamespaceResource extends StoreResource {
         this.cluster = cluster;
     }
 
-    /** Lists all namespaces, or only the one that the query names. */
+    /** Lists all namespaces, or only those that the query names, such as {@code prices} or {@code shop.**}. */
     @GET
     public CompletionStage<Response> list() {
         var query = query(READ);
@@ -79,7 +79,12 @@ public class NamespaceResource extends StoreResource {
     }
 
     private static List<NamespaceSummary> summaries(KeyspaceView view, Optional<Namespace> one) {
-        return one.map(name -> view.namespace(name).stream().toList()).orElseGet(view::namespaces);
+        return one.map(name -> name.isPattern()
+                        ? view.namespaces().stream()
+                                .filter(each -> name.includes(each.namespace()))
+                                .toList()
+                        : view.namespace(name).stream().toList())
+                .orElseGet(view::namespaces);
     }
 
     /** Returns whether there is more than the empty default namespace, which every store has. */

@@ -20,6 +20,7 @@ import io.concord.server.service.RequestFailure;
 import io.concord.server.service.UnavailableException;
 import io.concord.server.service.Waits;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -88,6 +89,17 @@ final class NodeNotices implements Relay {
         }
     }
 
+    boolean isRecovering() {
+        var led = board;
+        return led != null && led.isRecovering();
+    }
+
+    /** See {@link NoticeBoard#lagsMillis}. Empty unless this member leads. */
+    Map<Long, Long> lagsMillis() {
+        var led = board;
+        return led == null ? Map.of() : led.lagsMillis(nowMillis());
+    }
+
     /** See {@link NoticeBoard#withNotices}. */
     Dismissals.Heard withNotices(long subscriber, Dismissals.Heard heard) {
         var led = board;
@@ -143,7 +155,7 @@ final class NodeNotices implements Relay {
             return NO_LEADER;
         }
         var listen = request.listen();
-        if (led.heard(listen, author)) {
+        if (led.heard(listen, author, nowMillis())) {
             readers.check();
         }
         writers.checkHere();

@@ -15,11 +15,8 @@ import io.concord.server.service.Deadline;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,9 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class NodeSubscribers {
     private static final System.Logger LOG = System.getLogger(NodeSubscribers.class.getName());
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    private static final int DELAYS_MAX = 16;
-
-    private record Delay(Subscriber subscriber, long nanoTime) {}
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final RaftMember member;
     private final RaftLog log;
@@ -40,13 +35,12 @@ public final class NodeSubscribers {
     private final AtomicBoolean isDismissing = new AtomicBoolean();
     private final AtomicBoolean isSharing = new AtomicBoolean();
 
-    /** The delays that the other members have not been told. The thread of the timers must not send. */
-    private final Queue<Long> unshared = new ConcurrentLinkedQueue<>();
-
+    private volatile Map<Long, Long> lagsMillis = Map.of();
     private volatile long stamp;
 
     // Guarded by this.
-    private final Map<Long, Delay> delays = new LinkedHashMap<>();
+    private final SubscriberDelays delays = new SubscriberDelays(System.nanoTime());
+    private long pulsedNanos = System.nanoTime();
     private Dismissals dismissals = new Dismissals();
     private long ledTerm;
     private long loggedUntilMillis;
@@ -68,10 +62,16 @@ public final class NodeSubscribers {
 
     /** Returns the last subscribers that were suspended and have kept a writer waiting. */
     public synchronized List<Subscriber> delaysWithin(Duration time) {
-        return delays.values().stream()
-                .filter(delay -> System.nanoTime() - delay.nanoTime() < time.toNanos())
-                .map(Delay::subscriber)
-                .toList();
+        return delays.since(System.nanoTime() - time.toNanos());
+    }
+
+    /** Returns how long writers usually wait for a subscriber, by its id. */
+    Map<Long, Long> lagsMillis() {
+        return member.status().leads() ? notices.lagsMillis() : lagsMillis;
+    }
+
+    void lagged(Map<Long, Long> millis) {
+        lagsMillis = millis;
     }
 
     /** Lets this node, while it leads, log each client that delays writers. */
@@ -102,6 +102,12 @@ public final class NodeSubscribers {
                 id -> notices.withNotices(id, confirmations.heardOf(id)),
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 clock.millis());
+        long now = System.nanoTime();
+        if (!view.subscriptions().isEmpty()
+                && (status.leader() == null || notices.isRecovering() || now - pulsedNanos > PAUSE_NANOS)) {
+            delays.outage(pulsedNanos, now);
+        }
+        pulsedNanos = now;
         noteLate(view.subscriptions().all());
         for (var delay : view.loans().delaysSince(loggedUntilMillis)) {
             loggedUntilMillis = delay.endMillis();
@@ -123,18 +129,19 @@ public final class NodeSubscribers {
 
     /** Records a subscriber that has delayed a notice. Only the leader sees that. */
     synchronized void delayed(long id) {
-        log.localView()
-                .subscriptions()
-                .find(id)
-                .ifPresent(subscriber -> delays.putIfAbsent(id, new Delay(subscriber, System.nanoTime())));
+        log.localView().subscriptions().find(id).ifPresent(subscriber -> delays.add(subscriber, System.nanoTime()));
     }
 
     /** As the leader, repeats all confirmations for members that cannot reach each other. Called periodically. */
     void repeat() {
         confirmations.prune();
-        for (var id = unshared.poll(); id != null; id = unshared.poll()) {
-            if (member.status().leads()) {
-                member.peers().sendToOthers(new PeerMessage.Delayed(id));
+        var certain = takeCertainDelays();
+        if (member.status().leads()) {
+            certain.forEach(id -> member.peers().sendToOthers(new PeerMessage.Delayed(id)));
+            var lags = notices.lagsMillis();
+            if (!lags.equals(lagsMillis)) {
+                lagsMillis = lags;
+                member.peers().sendToOthers(new PeerMessage.Lags(lags));
             }
         }
         var all = log.localView().subscriptions().all().stream()
@@ -146,22 +153,21 @@ public final class NodeSubscribers {
         }
     }
 
+    private synchronized List<Long> takeCertainDelays() {
+        return delays.takeCertain(System.nanoTime());
+    }
+
     private void noteLate(List<Subscriber> subscribers) {
         var late = new HashSet<Long>();
         for (var subscriber : subscribers) {
             if (dismissals.owingMillis(subscriber.id()) >= Confirmations.BATCH_WAIT_MILLIS) {
                 late.add(subscriber.id());
-                if (subscriber.suspended()
-                        && delays.put(subscriber.id(), new Delay(subscriber, System.nanoTime())) == null) {
+                if (subscriber.suspended() && delays.add(subscriber, System.nanoTime())) {
                     logDelay(subscriber.client(), subscriber.author());
-                    unshared.add(subscriber.id());
                 }
             }
         }
         confirmations.setLate(late);
-        while (delays.size() > DELAYS_MAX) {
-            delays.remove(delays.keySet().iterator().next());
-        }
     }
 
     /** A writer waits for subscribers on the followers, so those must learn of an invalidation at once. */

@@ -483,6 +483,8 @@ public final class RaftNode implements AutoCloseable {
                 caches.received(ofCaches, reply);
             } else if (message instanceof PeerMessage.Confirmed confirmed) {
                 subscribers.confirmations().received(confirmed.confirmations());
+            } else if (message instanceof PeerMessage.Lags lags) {
+                subscribers.lagged(lags.millis());
             } else if (message instanceof PeerMessage.Delayed delayed) {
                 subscribers.delayed(delayed.subscriber());
             } else {

@@ -11,6 +11,7 @@ import io.concord.server.service.cache.CacheReports;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 
 /** Connects {@link CacheReports} to the other members. */
@@ -34,6 +35,11 @@ record ReportsHost(RaftMember member, RaftLog log, NodeSubscribers subscribers, 
     @Override
     public List<Subscriber> lateSubscribers() {
         return subscribers.delaysWithin(Duration.ofMinutes(StoreFacts.RECENT_MINUTES));
+    }
+
+    @Override
+    public Map<Long, Long> lagsMillis() {
+        return subscribers.lagsMillis();
     }
 
     @Override

@@ -113,6 +113,9 @@ public sealed interface PeerMessage {
     /** Tells the other members that a subscriber has delayed a writer. */
     record Delayed(long subscriber) implements OfNotices {}
 
+    /** Tells the other members how long writers usually wait for each subscriber, by its id. */
+    record Lags(Map<Long, Long> millis) implements OfNotices {}
+
     /** Tells the other members who has sent notices here. */
     record Noticed(Map<CacheRemovals.Noticed, Long> counts) implements OfCaches {
         @Override

@@ -50,6 +50,7 @@ import java.util.Optional;
  * 15 Forwarded i64 id, bytes batch response with one outcome or none
  * 16 Delayed i64 subscriber
  * 17 Noticed u16 count; for each: string namespace, bool clear, string sender, i64 count
+ * 18 Lags    u16 count; for each: i64 subscriber, i64 ms
  * </pre>
  *
  * <p>Tags from 6 on go only to members that announce their level, so the format keeps its version.
@@ -73,6 +74,7 @@ final class PeerMessageCodec {
     private static final int FORWARDED = 15;
     private static final int DELAYED = 16;
     private static final int NOTICED = 17;
+    private static final int LAGS = 18;
 
     private static final int APPLIED = 0;
     private static final int NOT_LEADER = 1;
@@ -139,6 +141,11 @@ final class PeerMessageCodec {
             out.u8(FORWARDED).i64(answer.id()).bytes(BatchCodec.encode(new BatchResponse(0, replies, 0)));
         } else if (message instanceof PeerMessage.Delayed delayed) {
             out.u8(DELAYED).i64(delayed.subscriber());
+        } else if (message instanceof PeerMessage.Lags lags) {
+            out.u8(LAGS)
+                    .list(
+                            List.copyOf(lags.millis().entrySet()),
+                            (to, one) -> to.i64(one.getKey()).i64(one.getValue()));
         } else if (message instanceof PeerMessage.Noticed noticed) {
             out.u8(NOTICED)
                     .list(
@@ -176,6 +183,7 @@ final class PeerMessageCodec {
             case FORWARD -> new PeerMessage.Forward(in.i64(), EntryFormat.readAuthor(in), in.i64(), readToLeader(in));
             case FORWARDED -> new PeerMessage.Forwarded(in.i64(), readOutcome(in));
             case DELAYED -> new PeerMessage.Delayed(in.i64());
+            case LAGS -> new PeerMessage.Lags(readLags(in));
             case NOTICED -> new PeerMessage.Noticed(readNoticed(in));
             case EXAMINE -> new PeerMessage.Examine(in.i64());
             case EXAMINED -> new PeerMessage.Examined(in.i64(), SelfReportFormat.read(in));
@@ -199,6 +207,14 @@ final class PeerMessageCodec {
                 .filter(BatchOutcome.class::isInstance)
                 .map(BatchOutcome.class::cast)
                 .findFirst();
+    }
+
+    private static Map<Long, Long> readLags(ByteReader in) {
+        var millis = new HashMap<Long, Long>();
+        for (int left = in.u16(); left > 0; left--) {
+            millis.put(in.i64(), in.i64());
+        }
+        return millis;
     }
 
     private static Map<CacheRemovals.Noticed, Long> readNoticed(ByteReader in) {

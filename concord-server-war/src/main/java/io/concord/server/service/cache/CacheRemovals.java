@@ -5,7 +5,6 @@ import io.concord.core.command.Command;
 import io.concord.core.command.Origin;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.ChangeEvent;
-import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
@@ -18,16 +17,15 @@ import io.concord.core.state.Commit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Remembers who has evicted from each cache. Every member reads that from the log, and passes on the notices that it gets. Thread-safe. */
 public final class CacheRemovals {
-    /** No cached value has such a key. Deleting this range drops all local values and running loads, and no entry. */
-    public static final KeyRange LOCAL_VALUES = KeyRange.prefix("#:local values");
-
     private static final int CACHES_MAX = 500;
     /** Each kind has its own rows, so that frequent evictions of keys do not displace a clear. */
     private static final int ROWS_PER_KIND = 8;
@@ -109,7 +107,11 @@ public final class CacheRemovals {
     public synchronized List<Row> of(Namespace namespace, boolean hasLocalValues) {
         var rows = new ArrayList<>(caches.getOrDefault(namespace, List.of()));
         if (hasLocalValues) {
-            rows.addAll(tagsOfAllCaches.stream()
+            var ofPatterns = caches.entrySet().stream()
+                    .filter(other ->
+                            other.getKey().isPattern() && other.getKey().includes(namespace))
+                    .flatMap(other -> other.getValue().stream());
+            rows.addAll(Stream.concat(tagsOfAllCaches.stream(), ofPatterns)
                     .filter(row -> rows.stream().noneMatch(row::isLike))
                     .toList());
         }
@@ -147,7 +149,7 @@ public final class CacheRemovals {
 
     private static boolean dropsLocalValues(Operation operation) {
         return operation instanceof DataOperation.DeleteRange range
-                && range.keys().equals(LOCAL_VALUES);
+                && range.keys().equals(CacheKeys.LOCAL_VALUES);
     }
 
     private void step(Origin origin, Operation operation, Outcome outcome, List<Commit> commits) {
@@ -170,23 +172,34 @@ public final class CacheRemovals {
             tagged.namespace()
                     .ifPresentOrElse(
                             namespace -> add(namespace, new Row(origin, Kind.TAG, tag, deleted.count())),
-                            () -> everywhere(origin, tag, deleted, commits));
+                            () -> everywhere(origin, tagged, deleted, commits));
         }
     }
 
     private synchronized void everywhere(
-            Origin origin, String tag, DataOutcome.RangeDeleted deleted, List<Commit> commits) {
-        merge(tagsOfAllCaches, new Row(origin, Kind.TAG, tag, 0));
+            Origin origin,
+            DataOperation.DeleteTagged eviction,
+            DataOutcome.RangeDeleted deleted,
+            List<Commit> commits) {
+        var tag = eviction.tag().text();
+        var counted = new HashSet<Namespace>();
         for (var commit : commits) {
             if (deleted.count() > 0 && commit.revision() == deleted.revision()) {
                 commit.forEachPart((first, size) -> {
                     if (first instanceof ChangeEvent.EntryDeleted gone
                             && gone.previous().tags().texts().contains(tag)) {
                         add(first.namespace(), new Row(origin, Kind.TAG, tag, size));
+                        counted.add(first.namespace());
                     }
                 });
             }
         }
+        if (eviction.within().isEmpty()) {
+            merge(tagsOfAllCaches, new Row(origin, Kind.TAG, tag, 0));
+        }
+        eviction.within().stream()
+                .filter(cache -> !counted.contains(cache))
+                .forEach(cache -> add(cache, new Row(origin, Kind.TAG, tag, 0)));
     }
 
     private synchronized void add(Namespace namespace, Row row) {

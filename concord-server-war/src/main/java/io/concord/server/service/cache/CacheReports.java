@@ -50,6 +50,11 @@ public final class CacheReports {
             return List.of();
         }
 
+        /** Returns how long writers usually wait for a subscriber, by its id. */
+        default Map<Long, Long> lagsMillis() {
+            return Map.of();
+        }
+
         default long millis() {
             return System.currentTimeMillis();
         }

@@ -20,9 +20,23 @@ public record CacheTrend(boolean isReported, CacheCounts lastMinute, List<CacheC
 
     private static final double FALL = 0.2;
     private static final int CALLS_MIN = 20;
+    private static final int FUTILE_CALLS_MIN = 50;
 
     public CacheCounts recent() {
         return sum(MINUTES - RECENT_MINUTES, MINUTES);
+    }
+
+    /** Returns whether the last hour had many calls, and no hit. */
+    public boolean hasNoHits() {
+        var hour = sum(0, MINUTES);
+        return hour.get(Count.HITS) == 0 && hour.calls() - hour.get(Count.UNAVAILABLE) >= FUTILE_CALLS_MIN;
+    }
+
+    /** Returns the last minute in which calls could not use the cluster. */
+    public OptionalInt outageAt() {
+        return IntStream.range(0, MINUTES)
+                .filter(minute -> minutes.get(minute).get(Count.UNAVAILABLE) > 0)
+                .max();
     }
 
     /** Returns the first minute from which the hit rate has stayed 20 points below that of the five minutes before. */

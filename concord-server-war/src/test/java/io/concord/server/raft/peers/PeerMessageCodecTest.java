@@ -52,6 +52,7 @@ class PeerMessageCodecTest {
                     14,
                     Optional.of(new BatchOutcome.News(1, Position.BEGINNING, true, 0, List.of(), Invalidated.NOTHING))),
             new PeerMessage.Delayed(3),
+            new PeerMessage.Lags(new HashMap<>(Map.of(3L, 25L))),
             new PeerMessage.Noticed(
                     new HashMap<>(Map.of(new CacheRemovals.Noticed(new Namespace("prices"), false, "shop"), 7L))),
             new PeerMessage.Ping(12),

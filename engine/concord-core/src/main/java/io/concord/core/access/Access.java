@@ -3,6 +3,7 @@ package io.concord.core.access;
 import io.concord.core.model.Namespace;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -77,9 +78,14 @@ public final class Access {
         return granted.getOrDefault(verb, Granted.NOTHING);
     }
 
-    /** The keys for which one verb is granted. */
-    private record Granted(Spans everywhere, Map<Namespace, Spans> byNamespace) {
-        static final Granted NOTHING = new Granted(Spans.NONE, Map.of());
+    /**
+     * The keys for which one verb is granted.
+     *
+     * @param byNamespace includes the keys of wider patterns
+     * @param patterns among the namespaces, the longest first
+     */
+    private record Granted(Spans everywhere, Map<Namespace, Spans> byNamespace, List<Namespace> patterns) {
+        static final Granted NOTHING = new Granted(Spans.NONE, Map.of(), List.of());
 
         static Granted of(Verb verb, List<Basis> bases) {
             var everywhere = new ArrayList<Span>();
@@ -95,8 +101,19 @@ public final class Access {
                 }
             }
             var unions = new TreeMap<Namespace, Spans>();
-            byNamespace.forEach((name, spans) -> unions.put(name, Spans.union(spans)));
-            return new Granted(Spans.union(everywhere), unions);
+            var patterns = byNamespace.keySet().stream()
+                    .filter(Namespace::isPattern)
+                    .sorted(Comparator.comparingInt(name -> -name.stem().length()))
+                    .toList();
+            byNamespace.forEach((name, spans) -> {
+                var all = new ArrayList<>(spans);
+                patterns.stream()
+                        .filter(wider -> wider.includes(name))
+                        .map(byNamespace::get)
+                        .forEach(all::addAll);
+                unions.put(name, Spans.union(all));
+            });
+            return new Granted(Spans.union(everywhere), unions, patterns);
         }
 
         boolean covers(Permission permission) {
@@ -114,7 +131,11 @@ public final class Access {
         }
 
         private Spans in(Namespace namespace) {
-            return byNamespace.isEmpty() ? Spans.NONE : byNamespace.getOrDefault(namespace, Spans.NONE);
+            var own = byNamespace.isEmpty() ? null : byNamespace.get(namespace);
+            for (int i = 0; own == null && i < patterns.size(); i++) {
+                own = patterns.get(i).includes(namespace) ? byNamespace.get(patterns.get(i)) : null;
+            }
+            return own == null ? Spans.NONE : own;
         }
 
         private boolean has(Spans within, String key) {

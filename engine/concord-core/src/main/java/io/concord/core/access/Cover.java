@@ -67,7 +67,7 @@ record Cover(List<Basis> grants, Optional<String> firstGap) {
         return only.isEmpty()
                 || (permission instanceof Permission.Some some
                         && some.namespace().isEmpty())
-                || namespace(permission).equals(only);
+                || namespace(permission).filter(only.get()::includes).isPresent();
     }
 
     private static Optional<Namespace> namespace(Permission permission) {

@@ -4,8 +4,8 @@ import io.concord.core.model.Namespace;
 import java.util.Optional;
 
 /**
- * The namespaces that a grant applies to: all, written {@code *}, or the one with this name. A namespace whose name is {@code *}
- * cannot be selected alone.
+ * The namespaces that a grant applies to: all, written {@code *}, those with a prefix, written {@code shop.**}, or the one with this
+ * name. A namespace whose name looks like a pattern cannot be selected alone.
  */
 public record NamespacePattern(String text) {
     private static final String EVERY = "*";
@@ -17,7 +17,7 @@ public record NamespacePattern(String text) {
         new Namespace(text);
     }
 
-    /** Returns the only namespace that matches; empty if all do. */
+    /** Returns the name or the pattern with a prefix; empty if all namespaces match. */
     public Optional<Namespace> only() {
         return isAll() ? Optional.empty() : Optional.of(new Namespace(text));
     }

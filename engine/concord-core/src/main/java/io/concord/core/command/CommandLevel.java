@@ -19,7 +19,9 @@ public final class CommandLevel {
      * new tag of an existing one, must be listed here with a level from {@link io.concord.core.format.FormatVersions}.
      */
     public static int of(Operation operation) {
-        if (operation instanceof Subscribe subscribe && subscribe.relayed()) {
+        if ((operation instanceof Subscribe subscribe && subscribe.relayed())
+                || (operation instanceof DataOperation.DeleteTagged tagged
+                        && !tagged.within().isEmpty())) {
             return FormatLevel.FIFTH;
         }
         if (operation instanceof Administration.SetMaxAge

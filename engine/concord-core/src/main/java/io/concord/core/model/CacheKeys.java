@@ -1,6 +1,8 @@
 package io.concord.core.model;
 
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,7 +20,27 @@ public final class CacheKeys {
     /** Begins the plain keys of <i>marks</i>. A mark names the keys whose rows are being committed. It expires, but is not evicted. */
     public static final String MARK_PREFIX = "concord-changing/";
 
+    /** No cached value has such a key. Deleting this range drops all local values and running loads, and no entry. */
+    public static final KeyRange LOCAL_VALUES = KeyRange.prefix("#:local values");
+
+    private static final String STAND_IN = "0:fingerprint-";
+    private static final Pattern STAND_INS = Pattern.compile(STAND_IN + "[0-9a-f]{8}");
+
     private CacheKeys() {}
+
+    /** Returns a key whose deletion drops the local values of a private key, from format level 5 on. It reveals only the fingerprint. */
+    public static Key standInFor(Key key) {
+        return new Key(STAND_IN + HexFormat.of().toHexDigits(key.fingerprint()));
+    }
+
+    public static boolean isStandIn(Key key) {
+        return key.text().startsWith(STAND_IN) && STAND_INS.matcher(key.text()).matches();
+    }
+
+    /** Returns the fingerprint that a change of this key invalidates. */
+    public static int invalidatedBy(Key key) {
+        return isStandIn(key) ? HexFormat.fromHexDigits(key.text().substring(STAND_IN.length())) : key.fingerprint();
+    }
 
     public static boolean contains(Key key) {
         var text = key.text();

@@ -51,6 +51,7 @@ import java.util.function.ToIntFunction;
  * 39   39   subscribe:          i64 subscriber, string client, u16 count, string namespaces
  * 43   40   invalidate:         name, optional tags, i64 since
  * 45   41   subscribe, relayed: as subscribe
+ * 46        evict tag within:   string tag, bool quiet, u16 count, string namespaces
  *      19   get and touch:      name, expiry
  * </pre>
  */
@@ -85,6 +86,7 @@ public final class DataFormat {
         SUBSCRIBE(39, 39),
         INVALIDATE(43, 40),
         SUBSCRIBE_RELAYED(45, 41),
+        EVICT_TAG_WITHIN(46, NONE),
         GET_AND_TOUCH(NONE, 19);
 
         private static final List<Type> ALL = List.of(values());
@@ -207,6 +209,9 @@ public final class DataFormat {
             case DELETE_RANGE ->
                 new DataOperation.DeleteRange(new Namespace(in.string()), EntryFormat.readKeys(in), in.bool());
             case CLEAR_CACHE -> DataOperation.DeleteRange.ofCache(new Namespace(in.string()), KeyRange.ALL, in.bool());
+            case EVICT_TAG_WITHIN ->
+                new DataOperation.DeleteTagged(
+                        new Tag(in.string()), Optional.empty(), in.bool(), true, in.list(EntryFormat::readNamespace));
             case DELETE_TAGGED, EVICT_TAG ->
                 new DataOperation.DeleteTagged(
                         new Tag(in.string()),
@@ -316,6 +321,12 @@ public final class DataFormat {
 
         @Override
         public ByteWriter deleteTagged(DataOperation.DeleteTagged deleteTagged) {
+            if (!deleteTagged.within().isEmpty()) {
+                return head.apply(Type.EVICT_TAG_WITHIN)
+                        .string(deleteTagged.tag().text())
+                        .bool(deleteTagged.quiet())
+                        .list(deleteTagged.within(), EntryFormat::writeNamespace);
+            }
             var out = head.apply(deleteTagged.cachedOnly() ? Type.EVICT_TAG : Type.DELETE_TAGGED)
                     .string(deleteTagged.tag().text());
             return EntryFormat.writeOptional(out, deleteTagged.namespace(), EntryFormat::writeNamespace)

@@ -257,11 +257,31 @@ public sealed interface DataOperation extends Operation
      *
      * @param namespace to remove them from; empty for all namespaces
      * @param quiet as in {@link DeleteRange}
+     * @param within if not empty, only these namespaces and {@linkplain Namespace#isPattern patterns} count as all
      */
-    record DeleteTagged(Tag tag, Optional<Namespace> namespace, boolean quiet, boolean cachedOnly)
+    record DeleteTagged(
+            Tag tag, Optional<Namespace> namespace, boolean quiet, boolean cachedOnly, List<Namespace> within)
             implements Step, Change {
+        public DeleteTagged {
+            within = List.copyOf(within);
+        }
+
+        public DeleteTagged(Tag tag, Optional<Namespace> namespace, boolean quiet, boolean cachedOnly) {
+            this(tag, namespace, quiet, cachedOnly, List.of());
+        }
+
         public DeleteTagged(Tag tag, Optional<Namespace> namespace, boolean quiet) {
             this(tag, namespace, quiet, false);
+        }
+
+        /** Returns the eviction of the tag from some caches; for an empty list, from all. */
+        public DeleteTagged limitedTo(List<Namespace> caches) {
+            return new DeleteTagged(tag, Optional.empty(), quiet, true, caches);
+        }
+
+        /** Returns whether a deletion without a {@link #namespace} concerns this one. */
+        public boolean reaches(Namespace other) {
+            return within.isEmpty() || within.stream().anyMatch(own -> own.includes(other));
         }
 
         @Override

@@ -113,6 +113,9 @@ public final class QueryParameters {
     /** Selects all values of a cache. */
     public static final String ALL = "all";
 
+    /** Refuses the eviction of a typed key instead of dropping all local values. */
+    public static final String EXACT = "exact";
+
     /** The name of a namespace, if the path does not contain it. */
     public static final String NAMESPACE = "namespace";
 

@@ -54,6 +54,8 @@ public final class NoticeBoard {
 
         /** The number of the last notice for this subscriber. */
         long due;
+
+        final Lag lag = new Lag();
     }
 
     /** The notices of one request, and the subscribers that have not confirmed them. */
@@ -133,11 +135,12 @@ public final class NoticeBoard {
     }
 
     /** Records the confirmation and the report in a request. Returns whether that has ended a recovery. */
-    public synchronized boolean heard(Listen request, Author author) {
+    public synchronized boolean heard(Listen request, Author author, long nowMillis) {
         if (led.find(request, author).isPresent()) {
             var reader = reader(request.subscriber());
             reader.confirmed =
                     Math.max(reader.confirmed, Math.min(request.seen().numberIn(term), journal.number()));
+            reader.lag.confirmed(reader.confirmed, nowMillis);
         }
         if (recovery == null) {
             return false;
@@ -174,7 +177,10 @@ public final class NoticeBoard {
                     .filter(part -> led.isOpen(part.namespace()))
                     .toList();
             var concerned = relay(writer, parts);
-            posted.awaited.addAll(request.awaits() ? concerned : List.of());
+            if (request.awaits()) {
+                posted.awaited.addAll(concerned);
+                concerned.forEach(id -> reader(id).lag.awaited(journal.number(), nowMillis));
+            }
             if (notice.announcement() != Notice.PLAIN) {
                 announcements.add(writer, notice, journal.number(), lives().apply(writer), nowMillis);
             }
@@ -225,6 +231,18 @@ public final class NoticeBoard {
             posted.awaited.remove();
         }
         return true;
+    }
+
+    /** Returns the usual time that writers have lately waited for each subscriber, if they have done so often enough. */
+    public synchronized Map<Long, Long> lagsMillis(long nowMillis) {
+        var lags = new HashMap<Long, Long>();
+        readers.forEach((id, reader) -> reader.lag.medianMillis(nowMillis).ifPresent(lag -> lags.put(id, lag)));
+        return lags;
+    }
+
+    /** Returns whether the clients are recovering from an outage or an election. */
+    public synchronized boolean isRecovering() {
+        return recovery != null;
     }
 
     /** Adds the notices that a subscriber has confirmed and owes. */

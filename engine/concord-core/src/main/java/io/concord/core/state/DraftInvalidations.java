@@ -122,7 +122,7 @@ final class DraftInvalidations {
 
     void ofKey(Namespace namespace, Key key) {
         if (current.covers(namespace)) {
-            ofSlot(namespace, key, key.fingerprint());
+            ofSlot(namespace, key, current.modes().areOn() ? CacheKeys.invalidatedBy(key) : key.fingerprint());
         }
     }
 
@@ -148,6 +148,10 @@ final class DraftInvalidations {
     }
 
     void ofTag(DataOperation.DeleteTagged delete) {
+        if (!delete.within().isEmpty()) {
+            ofTagWithin(delete);
+            return;
+        }
         current = current.ofTag(delete.namespace(), delete.tag());
         if (delete.namespace().isPresent()) {
             await(delete.namespace().get());
@@ -178,6 +182,26 @@ final class DraftInvalidations {
         }
     }
 
+    /** Leaves the table for all caches alone, so that other applications lose no values and delay nothing. */
+    private void ofTagWithin(DataOperation.DeleteTagged delete) {
+        boolean isFirst = awaited.isEmpty();
+        current = current.withoutUnopenedLoads();
+        for (var own : delete.within()) {
+            var first = new Namespace(own.stem());
+            for (var cache : current.caches().dropWhile(name -> name.compareTo(first) < 0)) {
+                if (!own.includes(cache.getKey())) {
+                    break;
+                }
+                current = current.of(cache.getKey(), delete.tag().fingerprint());
+                await(cache.getKey());
+            }
+        }
+        if (isFirst && delete.within().size() == 1) {
+            awaited = awaited.map(all ->
+                    new Invalidation(all.stamp(), Optional.of(delete.within().get(0))));
+        }
+    }
+
     private void ofSlot(Namespace namespace, Key key, long slot) {
         current = current.of(namespace, slot);
         if (CacheKeys.contains(key)) {
@@ -189,7 +213,10 @@ final class DraftInvalidations {
         if (current.subscribers().has(namespace)) {
             var only = awaited.isEmpty()
                     ? Optional.of(namespace)
-                    : awaited.get().namespace().filter(namespace::equals);
+                    : awaited.get()
+                            .namespace()
+                            .filter(known ->
+                                    current.modes().areOn() ? known.includes(namespace) : known.equals(namespace));
             awaited = Optional.of(new Invalidation(current.stamp(), only));
         }
     }

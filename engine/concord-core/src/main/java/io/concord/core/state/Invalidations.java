@@ -83,6 +83,12 @@ record Invalidations(
                 stamp, caches.put(namespace, table), everywhere, subscribers, modes.direct(namespace), byNewest);
     }
 
+    /** Refuses the running loads of the caches that are not open yet. */
+    Invalidations withoutUnopenedLoads() {
+        var closed = new CacheModes(modes.unlogged(), modes.leaving(), modes.sharedMillis(), stamp + 1);
+        return new Invalidations(stamp + 1, caches, everywhere, subscribers, closed, byNewest);
+    }
+
     Invalidations destroyed(Namespace namespace) {
         var table = caches.get(namespace);
         if (table == null || subscribers.has(namespace)) {

@@ -167,7 +167,7 @@ abstract class StepApplier implements DataOperation.Handler<Outcome> {
         draft.entries().invalidations().ofTag(deleteTagged);
         long count = 0;
         for (var namespace : deleteTagged.namespace().map(List::of).orElseGet(this::taggedNamespaces)) {
-            count += draft.entries().deleteTagged(namespace, deleteTagged);
+            count += deleteTagged.reaches(namespace) ? draft.entries().deleteTagged(namespace, deleteTagged) : 0;
         }
         return new DataOutcome.RangeDeleted(draft.revision(), count);
     }

@@ -31,6 +31,16 @@ public record Subscriber(
         return Collections.binarySearch(namespaces, namespace) >= 0;
     }
 
+    /** Like {@link #has}, but the name may be a pattern. */
+    boolean hasAnyOf(Namespace pattern) {
+        if (!pattern.isPattern()) {
+            return has(pattern);
+        }
+        int at = Collections.binarySearch(namespaces, new Namespace(pattern.stem()));
+        int first = at < 0 ? -1 - at : at;
+        return first < namespaces.size() && namespaces.get(first).name().startsWith(pattern.stem());
+    }
+
     /** @param more namespaces that it lacks, each once */
     Subscriber with(List<Namespace> more) {
         var all = new ArrayList<>(namespaces);

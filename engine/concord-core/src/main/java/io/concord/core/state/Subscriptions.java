@@ -75,6 +75,11 @@ public final class Subscriptions {
         return invalidations.covers(cache);
     }
 
+    /** Returns whether the cluster has reached format level 5. */
+    public boolean knowNotices() {
+        return invalidations.modes().areOn();
+    }
+
     /** Returns whether the writers of a cache may evict with notices. */
     public boolean isDirect(Namespace cache) {
         return invalidations.modes().isDirect(cache);
@@ -169,7 +174,9 @@ public final class Subscriptions {
             var subscriber = byId.getValue();
             long confirmed = Math.max(confirmedById.applyAsLong(subscriber.id()), subscriber.joinedStamp());
             if (confirmed < write.stamp()
-                    && write.namespace().map(subscriber::has).orElseGet(() -> owed(subscriber, confirmed) > 0)) {
+                    && write.namespace().map(subscriber::hasAnyOf).orElse(true)
+                    && (write.namespace().filter(one -> !one.isPattern()).isPresent()
+                            || owed(subscriber, confirmed) > 0)) {
                 return false;
             }
         }

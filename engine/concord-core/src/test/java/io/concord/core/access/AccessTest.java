@@ -40,6 +40,38 @@ class AccessTest {
     }
 
     @Test
+    void a_grant_can_name_the_namespaces_with_a_prefix() {
+        var rules = rules(rule(
+                "shop",
+                group("shop"),
+                grant("shop.**", "a**", Verb.READ),
+                grant("shop.eu.**", "b**", Verb.READ),
+                grant("shop.eu.users", "c**", Verb.READ)));
+        var access = access(rules, "shop");
+        var keysByNamespace = Map.of(
+                "shop.users",
+                "a",
+                "shop.eu.carts",
+                "ab",
+                "shop.eu.users",
+                "abc",
+                "shop.eu.**",
+                "ab",
+                "shop",
+                "",
+                "sh**",
+                "");
+
+        keysByNamespace.forEach((namespace, keys) -> {
+            for (var key : List.of("a", "b", "c")) {
+                var permission = Permission.of(Verb.READ, new Namespace(namespace), KeyRange.prefix(key));
+                assertThat(access.allows(permission)).as("%s", permission).isEqualTo(keys.contains(key));
+                assertThat(access.explain(permission).grants()).hasSize(keys.contains(key) ? 1 : 0);
+            }
+        });
+    }
+
+    @Test
     void only_the_admin_role_remains_in_force_once_a_rule_exists() {
         var rules = rules(rule("other", group("other"), grant("*", "**", Verb.READ)));
 

@@ -34,6 +34,8 @@ public final class SampleCacheCommands {
                 .forEach(
                         (name, change) -> commands.put("command-v5-" + name, new Command.Write(origin, 5_000, change)));
         commands.put("command-v5-evict", new Command.Evict(100, PRICES, 7, List.of(new Key("tea"), new Key("rice"))));
+        var tag = new DataOperation.DeleteTagged(new Tag("drinks"), Optional.empty(), false);
+        commands.put("command-v6-evict-tag-within", new Command.Write(origin, 5_000, tag.limitedTo(List.of(PRICES))));
         commands.put("command-v6-share", new Command.Share(100, 12));
         commands.put("command-v6-dismiss", new Command.Dismiss(100, List.of(4L), List.of(2L, 3L)));
         commands.put(

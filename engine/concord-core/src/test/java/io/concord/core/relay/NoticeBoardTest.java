@@ -20,6 +20,7 @@ import io.concord.core.state.Dismissals;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.Subscriptions;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +64,7 @@ class NoticeBoardTest {
 
         /** Confirms the last answer, and takes the next. */
         News read() {
-            board.heard(listen(), Samples.ALICE);
+            board.heard(listen(), Samples.ALICE, now);
             var news = board.answer(listen(), Samples.ALICE, view());
             seen = news.position();
             return news;
@@ -107,9 +108,9 @@ class NoticeBoardTest {
         var posted = writer.post(EVICTION);
 
         reader.seen = new Position(0, 2, Long.MAX_VALUE);
-        board.heard(reader.listen(), Samples.ALICE);
+        board.heard(reader.listen(), Samples.ALICE, now);
         reader.seen = new Position(0, 1, Long.MAX_VALUE);
-        board.heard(reader.listen(), new Author("https://issuer.example", "mallory"));
+        board.heard(reader.listen(), new Author("https://issuer.example", "mallory"), now);
 
         assertThat(board.isConfirmed(posted)).isFalse();
         assertThat(board.withNotices(reader.id, Dismissals.Heard.NEVER))
@@ -199,6 +200,19 @@ class NoticeBoardTest {
         var news = board.answer(request, Samples.ALICE, view());
 
         assertThat(news.caches().get(0).noticed().all()).isPositive();
+    }
+
+    @Test
+    void the_usual_wait_for_each_subscriber_is_known() {
+        for (long millis : List.of(20L, 20L, 900L, 20L, 20L)) {
+            assertThat(board.lagsMillis(now)).isEmpty();
+            writer.post(EVICTION);
+            reader.read();
+            now += millis;
+            reader.read();
+        }
+
+        assertThat(board.lagsMillis(now)).isEqualTo(Map.of(reader.id, 20L));
     }
 
     private void run(long millis) {

@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.NearCacheStatistics;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -7,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,7 +49,14 @@ public class CacheMetrics {
         gauge("cache.local.hits", tag, near::localHits);
         gauge("cache.local.entries", tag, near::localEntries);
         gauge("cache.stale.hits", tag, near::staleHits);
+        var manager = cache.getCacheManager().unwrap(ConcordCaches.class);
+        gauge(
+                "cache.token.remaining",
+                tag,
+                () -> manager.tokenTimeLeft().map(Duration::toSeconds).orElse(Long.MAX_VALUE));
         if (used.ofMethods() != null) {
+            var methods = used.ofMethods();
+            gauge("cache.offline", tag, () -> methods.isOffline() ? 1L : 0L);
             gauge("cache.unstored.results", tag, used.ofMethods()::unstoredResults);
         }
     }

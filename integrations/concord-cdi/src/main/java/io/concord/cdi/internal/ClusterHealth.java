@@ -6,6 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import javax.cache.CacheManager;
@@ -40,7 +41,9 @@ public class ClusterHealth implements HealthCheck {
         } catch (CompletionException e) {
             // The endpoint is public, and the message has the addresses of the cluster.
             var error = e.getCause() instanceof RefusedException refused ? refused.code() : "unavailable";
-            return response.status(optional && !(e.getCause() instanceof RefusedException))
+            boolean hasExpired =
+                    caches.tokenTimeLeft().filter(Duration::isNegative).isPresent();
+            return response.status(optional && (hasExpired || !(e.getCause() instanceof RefusedException)))
                     .withData("error", error)
                     .build();
         }

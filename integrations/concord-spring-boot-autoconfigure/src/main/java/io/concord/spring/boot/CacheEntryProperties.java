@@ -35,6 +35,7 @@ import org.springframework.util.unit.DataSize;
  *     costs as much as a write.
  * @param values Whether values are in the cluster ('shared', the default) or stay in each instance ('local'). For the defaults,
  *     'concord.client.values' overrides it.
+ * @param contents Whether callers that may read the cache can look at its local keys and values: 'visible' (default) or 'private'.
  */
 public record CacheEntryProperties(
         @Nullable Duration timeToLive,
@@ -50,9 +51,44 @@ public record CacheEntryProperties(
         @Nullable String nearCache,
         @Nullable Boolean shareValues,
         @Nullable Duration timeToIdle,
-        @Nullable Values values) {
+        @Nullable Values values,
+        @Nullable String contents) {
     @ConstructorBinding
     public CacheEntryProperties {}
+
+    /** Creates settings that take {@code contents} from the defaults. */
+    public CacheEntryProperties(
+            @Nullable Duration timeToLive,
+            @Nullable String keyPrefix,
+            @Nullable Set<String> tags,
+            @Nullable Fallback onIncompatibleValue,
+            @Nullable Fallback onUnavailable,
+            @Nullable Boolean allowNullValues,
+            @Nullable Boolean awaitWrites,
+            @Nullable Boolean evictable,
+            @Nullable Long maxEntries,
+            @Nullable DataSize maxSize,
+            @Nullable String nearCache,
+            @Nullable Boolean shareValues,
+            @Nullable Duration timeToIdle,
+            @Nullable Values values) {
+        this(
+                timeToLive,
+                keyPrefix,
+                tags,
+                onIncompatibleValue,
+                onUnavailable,
+                allowNullValues,
+                awaitWrites,
+                evictable,
+                maxEntries,
+                maxSize,
+                nearCache,
+                shareValues,
+                timeToIdle,
+                values,
+                null);
+    }
 
     /** Creates settings that take {@code values} from the defaults. */
     public CacheEntryProperties(

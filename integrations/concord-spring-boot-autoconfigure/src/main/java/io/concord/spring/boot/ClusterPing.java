@@ -21,13 +21,16 @@ record ClusterPing(@Nullable String error, @Nullable Throwable cause, boolean is
     /** Probes often wait only one second. */
     private static final long OPTIONAL_WAIT_MILLIS = 500;
 
-    /** @param optional whether the application works during an outage; a refused token is no outage */
+    /** @param optional whether the application works during an outage; an expired token counts as one, but a wrong token does not */
     static ClusterPing of(ConcordCaches caches, Duration wait, boolean optional) {
         if (!optional) {
             return of(caches, wait);
         }
         var ping = of(caches, Duration.ofMillis(Math.min(wait.toMillis(), OPTIONAL_WAIT_MILLIS)));
-        return ping.cause == null || Outage.isUnavailable(ping.cause) ? new ClusterPing(ping.error, null, true) : ping;
+        boolean hasExpired = caches.tokenTimeLeft().filter(Duration::isNegative).isPresent();
+        return ping.cause == null || Outage.isUnavailable(ping.cause) || hasExpired
+                ? new ClusterPing(ping.error, null, true)
+                : ping;
     }
 
     private static ClusterPing of(ConcordCaches caches, Duration wait) {

@@ -1,8 +1,10 @@
 package io.concord.spring.boot;
 
+import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.spring.ConcordSpringCache;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.binder.cache.CacheMeterBinder;
@@ -73,6 +75,16 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
                 .tags(tags)
                 .description("Hits of the cache " + name + " during an outage, whose values may be old")
                 .register(registry);
+        Gauge.builder("cache.offline", cache, own -> own.isOffline() ? 1 : 0)
+                .tags(tags)
+                .description("1 while the cache " + name
+                        + " works without the cluster, which is unavailable or refuses the token")
+                .register(registry);
+        Gauge.builder("cache.token.remaining", cache, ConcordCacheMeters::tokenSeconds)
+                .tags(tags)
+                .baseUnit("seconds")
+                .description("Time until the token of the cache " + name + " expires")
+                .register(registry);
         FunctionCounter.builder("cache.recalls", near, NearCacheStatistics::recalls)
                 .tags(tags)
                 .description("Borrowed entries that the cache " + name + " gave back for a write")
@@ -90,5 +102,14 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
                 .tags(tags)
                 .description("Changes of the cache " + name + " that failed after their transaction had committed")
                 .register(registry);
+    }
+
+    private static double tokenSeconds(ConcordSpringCache cache) {
+        return cache.getNativeCache()
+                .getCacheManager()
+                .unwrap(ConcordCaches.class)
+                .tokenTimeLeft()
+                .map(left -> (double) left.toSeconds())
+                .orElse(Double.NaN);
     }
 }

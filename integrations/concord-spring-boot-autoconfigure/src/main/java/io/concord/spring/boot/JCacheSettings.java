@@ -19,7 +19,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
     private static final System.Logger LOG = System.getLogger(JCacheSettings.class.getName());
     private static final String BOOTS_MANAGER = "jCacheCacheManager";
     private static final Pattern OF_JCACHE = Pattern.compile(
-            ".*(timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|(?<!allownull)values)");
+            ".*(timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|contents|(?<!allownull)values)");
 
     private final Environment environment;
     private final BeanFactory beans;
@@ -78,7 +78,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
         warn(
                 settings.filter(
                         name -> !OF_JCACHE.matcher(name.replaceAll("[.-]", "")).matches()),
-                "JCache takes only expiry, sizes, values, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");
+                "JCache takes only expiry, sizes, values, contents, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");
         warn(
                 ConcordCacheProperties.in(environment).caches().keySet().stream()
                         .filter(name -> caches.getCache(name) == null)

@@ -1,6 +1,7 @@
 package io.concord.spring.boot;
 
 import io.concord.jcache.api.Values;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -10,12 +11,13 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 
-/** Gives the near cache settings and {@code values} of {@link CacheEntryProperties} to the client, which checks and applies them. */
+/** Gives the near cache settings, {@code values} and {@code contents} of {@link CacheEntryProperties} to the client, which checks and applies them. */
 final class NearCacheKeys {
     record Near(
             @Nullable String nearCache,
             @Nullable Boolean shareValues,
-            @Nullable Values values) {}
+            @Nullable Values values,
+            @Nullable String contents) {}
 
     private NearCacheKeys() {}
 
@@ -23,8 +25,10 @@ final class NearCacheKeys {
         var binder = Binder.get(environment);
         var prefix = ConcordCacheProperties.PREFIX;
         // Also finds the environment variable, which overrides the defaults.
-        binder.bind(ConcordClientProperties.PREFIX + ".values", String.class)
-                .ifBound(values -> add(settings, "values", values));
+        for (var name : List.of("values", "contents")) {
+            binder.bind(ConcordClientProperties.PREFIX + "." + name, String.class)
+                    .ifBound(value -> add(settings, name, value));
+        }
         binder.bind(prefix + ".defaults", Near.class).ifBound(near -> {
             if (Objects.requireNonNullElse(near.shareValues(), false)) {
                 throw new InvalidConfigurationPropertyValueException(
@@ -34,6 +38,7 @@ final class NearCacheKeys {
             }
             add(settings, "near-cache", near.nearCache());
             add(settings, "values", near.values());
+            add(settings, "contents", near.contents());
         });
         binder.bind(prefix + ".caches", Bindable.mapOf(String.class, Near.class))
                 .orElseGet(Map::of)
@@ -41,6 +46,7 @@ final class NearCacheKeys {
                     add(settings, "caches." + name + ".near-cache", near.nearCache());
                     add(settings, "caches." + name + ".share-values", near.shareValues());
                     add(settings, "caches." + name + ".values", near.values());
+                    add(settings, "caches." + name + ".contents", near.contents());
                 });
     }
 

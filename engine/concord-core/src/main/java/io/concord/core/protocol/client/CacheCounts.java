@@ -20,7 +20,8 @@ public final class CacheCounts {
         EXPIRED("expired"),
         EVICTED("evicted"),
         REMOVED("removed"),
-        CLEARS("clears");
+        CLEARS("clears"),
+        UNAVAILABLE("unavailable");
 
         private final String member;
 

@@ -48,12 +48,25 @@ public record InstanceReport(ClientInstance instance, long number, List<Cache> c
         public boolean isLocal() {
             return mode.equals(LOCAL);
         }
+
+        public boolean isPrivate() {
+            return settings.stream()
+                    .anyMatch(one ->
+                            one.name().equals(Setting.CONTENTS) && one.value().equals("private"));
+        }
+
+        /** Returns whether cached methods or Hibernate use the cache. They need all permissions in it. */
+        public boolean hasResults() {
+            return settings.stream().anyMatch(one -> one.name().equals(Setting.ON_UNAVAILABLE));
+        }
     }
 
     /** A setting as text for operators. */
     public record Setting(String name, String value, String origin) {
         public static final String APPLICATION = "application";
         public static final String DEFAULT = "default";
+        public static final String CONTENTS = "contents";
+        public static final String ON_UNAVAILABLE = "on-unavailable";
 
         public Setting {
             name = cut(name, 20);

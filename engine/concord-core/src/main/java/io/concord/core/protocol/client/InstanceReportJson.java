@@ -126,6 +126,12 @@ public final class InstanceReportJson {
                         text(one, "text")));
     }
 
+    /** Reads the permissions that the client lacks, as a text for each cache. */
+    public static Map<Namespace, String> lacking(Json response) {
+        return list(response, "lacking", one -> one).stream()
+                .collect(Collectors.toMap(InstanceReportJson::namespace, one -> text(one, "text"), (one, same) -> one));
+    }
+
     private static Namespace namespace(Json object) {
         return new Namespace(object.get("namespace").text());
     }

@@ -15,6 +15,9 @@ import java.util.Optional;
 public record LocalMatches(List<Row> rows, boolean more, boolean incomplete) {
     public static final int SUMMARY_CHARS_MAX = 160;
 
+    /** The answer of a private cache to a search. It has one byte more than an empty one, which earlier members ignore. */
+    public static final String PRIVATE = "AAAAAAE=";
+
     /** As base64, this fits into a report. */
     private static final int BYTES_MAX = 47_000;
 
