@@ -175,7 +175,8 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     }
 
     /**
-     * Removes all entries with this tag from all caches of the cluster in one commit: no reader sees only some of them removed.
+     * Removes all entries with this tag from the application's caches. Shared entries go in one commit. Each instance drops its
+     * local values separately, so a reader can get some of them until this method returns.
      * If the manager is transaction-aware, an eviction within a Spring transaction takes place after its commit.
      *
      * <p>Values with the tag that are being loaded are not stored. Writes with tags that this manager has already started are

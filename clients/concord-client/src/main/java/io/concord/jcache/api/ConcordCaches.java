@@ -26,8 +26,8 @@ public interface ConcordCaches extends CacheManager {
     }
 
     /**
-     * Removes all entries with a tag from all caches of the cluster, including caches that this manager has not opened. All
-     * removals are one commit, so no reader ever sees only some of them.
+     * Removes all entries with a tag from all caches of the application, including caches that this manager has not opened. All
+     * removals of shared entries are one commit. Each instance drops its local values separately, before this method returns.
      *
      * <p>When this method returns, the near caches of this manager have discarded all their entries. Listeners, including
      * synchronous ones, and the near caches of other managers learn of the removals soon afterwards, as of changes by another
