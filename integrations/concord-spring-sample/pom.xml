@@ -11,7 +11,7 @@
 
   <artifactId>concord-spring-sample</artifactId>
   <name>Concord Spring sample</name>
-  <description>The Spring Boot application of the manual, whose instances share a cache.</description>
+  <description>The Spring Boot application of the manual, whose instances have local caches.</description>
 
   <dependencyManagement>
     <dependencies>

@@ -1,6 +1,7 @@
 package io.concord.sample;
 
 import io.concord.spring.ConcordCacheManager;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.cache.annotation.Cacheable;
@@ -12,7 +13,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A shop in which prices take long to find out; what one instance has found, all have. Its greeting is configured. */
+/** A shop whose instances cache prices in their own memory. Its greeting is configured. */
 @EnableCaching
 @SpringBootApplication
 public class Shop {
@@ -20,12 +21,15 @@ public class Shop {
         SpringApplication.run(Shop.class, arguments);
     }
 
-    /** Returns prices, and the process that computed each. */
+    /** Returns prices. Each names the load and the process that computed it. */
     @Service
     static class Prices {
+        private final AtomicInteger loads = new AtomicInteger();
+
         @Cacheable(cacheNames = "prices", sync = true)
         public String of(int product) {
-            return product + ".99, found by process " + ProcessHandle.current().pid();
+            long process = ProcessHandle.current().pid();
+            return product + ".99, load " + loads.incrementAndGet() + " of process " + process;
         }
     }
 

@@ -1,4 +1,4 @@
-/** An application of Spring Boot whose instances share a cache. The manual shows it. */
+/** An application of Spring Boot with local caches. The manual links to it. */
 @NullMarked
 package io.concord.sample;
 

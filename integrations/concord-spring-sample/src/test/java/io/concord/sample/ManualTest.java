@@ -9,14 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Tests that docs/caches/spring.md shows this application unchanged. */
+/** Tests that docs/caches/spring.md describes this application. */
 class ManualTest {
-    private static String shown(String language) throws IOException {
-        var section = Files.readString(Path.of("../../docs/caches/spring.md"))
-                .split(language.equals("xml") ? "\n## Spring Boot\n" : "\n## A whole application\n", 2)[1]
-                .split("\n## ", 2)[0];
+    private static String shown(String page, String language) throws IOException {
+        var text = Files.readString(Path.of("../..", page));
         var block =
-                Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL).matcher(section);
+                Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL).matcher(text);
         assertThat(block.find()).as("code in %s", language).isTrue();
         return block.group(1);
     }
@@ -27,20 +25,15 @@ class ManualTest {
     }
 
     @Test
-    void the_manual_shows_the_whole_class() throws IOException {
-        var source = Files.readString(Path.of("src/main/java/io/concord/sample/Shop.java"));
-
-        assertThat(shown("java")).isEqualTo(source.substring(source.indexOf("@EnableCaching\n")));
-    }
-
-    @Test
-    void the_manual_shows_all_properties() throws IOException {
-        assertThat(shown("properties"))
-                .isEqualTo(Files.readString(Path.of("src/main/resources/application.properties")));
+    void the_application_has_the_recommended_settings() throws IOException {
+        assertThat(Files.readString(Path.of("src/main/resources/application.properties")))
+                .contains(shown("README.md", "properties"));
     }
 
     @Test
     void the_manual_shows_the_dependency() throws IOException {
-        assertThat(stripped(Files.readString(Path.of("pom.xml")))).contains(stripped(shown("xml")));
+        var dependency = shown("docs/caches/spring.md", "xml");
+
+        assertThat(stripped(Files.readString(Path.of("pom.xml")))).contains(stripped(dependency));
     }
 }

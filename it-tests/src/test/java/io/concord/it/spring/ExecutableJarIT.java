@@ -48,6 +48,8 @@ class ExecutableJarIT {
                         "-cp",
                         SAMPLE.resolve("concord-spring-sample.jar").toString(),
                         "org.springframework.boot.loader.launch.PropertiesLauncher",
+                        "--concord.cache.defaults.values=shared",
+                        "--concord.cache.defaults.contents=visible",
                         "--concord.client.timeout-millis=30000"))
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().putAll(Shell.of(host, TokenGroup.WRITER).environment());
