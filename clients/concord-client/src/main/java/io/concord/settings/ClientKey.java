@@ -143,7 +143,7 @@ public enum ClientKey {
             10_000,
             1,
             10_000_000,
-            "entries that each near cache keeps, and each local cache without `max-entries`; rarely used ones are evicted"),
+            "entries that each near cache keeps, and each local cache without `max-entries`; rarely used ones make room"),
     NEAR_CACHE_BYTES_MAX(
             "concord.client.near-cache-bytes-max",
             67_108_864,
