@@ -224,12 +224,13 @@ class DocumentsTest {
                 .map(OpenApiOperation::path)
                 .collect(Collectors.toSet());
         assertThat(addresses).containsAll(all(ADDRESS, document, 0));
-        assertThat(all(TEST, document, 1)).hasSizeGreaterThan(10);
-        assertThat(testNames()).containsAll(all(TEST, document, 1));
+        var threatModel = HOME.resolve("concord-server-war/DESIGN.md");
+        assertThat(all(TEST, threatModel, 1)).hasSizeGreaterThan(10);
+        assertThat(testNames()).containsAll(all(TEST, threatModel, 1));
     }
 
     private static Set<String> testNames() throws IOException {
-        return sources("test").stream()
+        return sources("(?:main|test)").stream()
                 .map(file -> file.getFileName().toString().replace(".java", ""))
                 .collect(Collectors.toSet());
     }
