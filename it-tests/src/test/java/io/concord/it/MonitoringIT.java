@@ -35,8 +35,8 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 @ExtendWith(SharedCluster.class)
 @Tag("wide")
 class MonitoringIT {
-    private static final Pattern ROW = Pattern.compile(
-            "^\\| `(concord_\\w+)` \\| (\\w+) \\|([^|]*)\\|([^|]*)\\|[^|]+\\|([^|]*)\\|$", Pattern.MULTILINE);
+    private static final Pattern ROW =
+            Pattern.compile("^\\| `(concord_\\w+)` \\| (\\w+) \\|([^|]*)\\|[^|]+\\|([^|]*)\\|$", Pattern.MULTILINE);
     private static final Set<String> ADDED_BY_PROMETHEUS = Set.of("job", "instance", "concord_cluster");
     private static final Pattern VALUES_OF_LABEL = Pattern.compile("label_values\\((\\w+)(?:\\{[^}]*})?, *(\\w+)\\)");
 
@@ -301,7 +301,7 @@ class MonitoringIT {
                 .collect(Collectors.toMap(
                         (MatchResult row) -> row.group(1),
                         row -> new Documented(
-                                row.group(2), names("`(\\w+)`", row.group(4)), names("(\\w+)", row.group(5))),
+                                row.group(2), names("`(\\w+)`", row.group(3)), names("(\\w+)", row.group(4))),
                         (one, other) -> {
                             throw new AssertionError("documented twice: " + one);
                         },
