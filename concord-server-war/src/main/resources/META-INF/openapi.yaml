@@ -2667,7 +2667,7 @@ paths:
       summary: Opens a WebSocket for many batches
       x-concord-role: concord-reader
       description: |-
-        Each message has a batch or a part of an answer. docs/reference/batch-format.md describes them. The request needs the headers of a
+        Each message has a batch or a part of an answer. concord-server-war/DESIGN.md describes them. The request needs the headers of a
         WebSocket handshake (RFC 6455) without extensions. With the subprotocol `concord-requests`, messages can also have
         requests for locks, semaphores and transactions.
       responses:

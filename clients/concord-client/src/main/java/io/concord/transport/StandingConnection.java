@@ -31,7 +31,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A WebSocket that carries requests to one endpoint, several at once (docs/reference/batch-format.md). It ends for good when it breaks.
+ * A WebSocket that carries requests to one endpoint, several at once (concord-server-war/DESIGN.md). It ends for good when it breaks.
  * One thread opens it, reads the answers and completes their futures.
  *
  * <p>The JDK's WebSocket client changes threads for each message. With it, a single caller gets 10 to 15 % fewer answers a second.
