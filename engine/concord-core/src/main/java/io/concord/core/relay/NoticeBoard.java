@@ -43,7 +43,7 @@ public final class NoticeBoard {
     private Subscriptions led;
     private @Nullable Recovery recovery;
 
-    /** The number of the last beginning or end of a recovery. */
+    /** The number of the last change of the recovery's id. */
     private long recoveryNumber;
 
     private long pulsedMillis;
@@ -154,14 +154,15 @@ public final class NoticeBoard {
     public synchronized void served(long nowMillis) {
         noticeOutage(nowMillis);
         servedMillis = nowMillis;
-        if (recovery != null) {
+        if (recovery != null && !recovery.isReached()) {
             recovery.reached(nowMillis);
+            recoveryNumber = journal.add(null, List.of());
         }
     }
 
     /** Returns whether the client has done its part of a recovery that is still going on. */
     public synchronized boolean awaitsOthers(Listen request) {
-        return recovery != null && recovery.id == request.delivered();
+        return recovery != null && recovery.id() == request.delivered();
     }
 
     /** Records the ends and the notices of a request. Empty if too many announcements are open. */
@@ -295,7 +296,7 @@ public final class NoticeBoard {
                 view.revision(),
                 new Position(view.stamp(), term, journal.number()),
                 isActive,
-                recovery == null ? 0 : recovery.id,
+                recovery == null ? 0 : recovery.id(),
                 news,
                 view.tags(request.seen().stamp()));
     }

@@ -24,7 +24,10 @@ final class Recovery {
 
     private static final long UNREACHED = Long.MAX_VALUE;
 
-    final long id;
+    /** Is not part of the first id. */
+    private static final long REACHED_BIT = 1L << (Integer.SIZE - 1);
+
+    private final long firstId;
     private final long beganMillis;
     private final Map<Writer, Debtor> debtors = new HashMap<>();
     private long reachedMillis = UNREACHED;
@@ -33,8 +36,13 @@ final class Recovery {
 
     /** @param id unique in the cluster */
     Recovery(long id, long nowMillis) {
-        this.id = id;
+        this.firstId = id;
         this.beganMillis = nowMillis;
+    }
+
+    /** Changes when the outage is over. A client that has delivered before then can have new evictions since. */
+    long id() {
+        return isReached() ? firstId | REACHED_BIT : firstId;
     }
 
     void await(Subscriber subscriber) {
@@ -49,7 +57,7 @@ final class Recovery {
 
     /** Notes that clients are served again. */
     void reached(long nowMillis) {
-        reachedMillis = Math.min(reachedMillis, nowMillis);
+        reachedMillis = nowMillis;
     }
 
     boolean isReached() {
@@ -58,7 +66,9 @@ final class Recovery {
 
     void heard(Writer writer, long delivered) {
         debtors.computeIfPresent(
-                writer, (same, debtor) -> delivered == id ? null : new Debtor(debtor.caches(), DELIVERY_MILLIS_MAX));
+                writer,
+                (same, debtor) ->
+                        isReached() && delivered == id() ? null : new Debtor(debtor.caches(), DELIVERY_MILLIS_MAX));
     }
 
     boolean isOver() {

@@ -167,6 +167,7 @@ class NoticeBoardTest {
     @Test
     void a_new_leader_keeps_the_values_once_all_subscribers_have_delivered() {
         board = new NoticeBoard(2, view(), now);
+        board.served(now);
 
         reader.deliver();
         assertThat(board.awaitsOthers(reader.listen())).isTrue();
@@ -190,6 +191,21 @@ class NoticeBoardTest {
         var news = reader.read();
         assertThat(news.recovery()).isZero();
         assertThat(news.caches().get(0).noticed().all()).isPositive();
+    }
+
+    @Test
+    void a_delivery_during_the_outage_does_not_count() {
+        now += 4_000;
+        board.pulse(now);
+        writer.delivered = writer.read().recovery();
+
+        run(100);
+        writer.read();
+        reader.deliver();
+        assertThat(reader.read().recovery()).isNotZero();
+
+        writer.deliver();
+        assertThat(reader.read().recovery()).isZero();
     }
 
     @Test
