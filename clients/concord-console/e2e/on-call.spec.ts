@@ -203,7 +203,7 @@ test("a private cache shows no values, and a mistyped key drops none unasked", a
 test("the list sorts by loads, and names an outage and a cache without hits", async ({ page, store, logIn }) => {
     const counts = {
         "busy-a": { hits: 10, misses: 5, loads: 5, loadMillis: 9_000, unavailable: 3 },
-        "busy-b": { misses: 80, loads: 80, loadMillis: 80 },
+        "busy-b": { misses: 80, loads: 80, loadMillis: 80, wrongHits: 2 },
     };
     for (const namespace of Object.keys(counts))
         await store.request("PUT", "/v1/namespaces", { query: { namespace }, json: { evictable: true } });
@@ -212,7 +212,10 @@ test("the list sorts by loads, and names an outage and a cache without hits", as
     await logIn(page, "#/caches");
 
     await page.getByLabel("Sort by").selectOption("Loads");
-    await expect(page.getByRole("rowheader")).toHaveText([/busy-b.*never has a hit/, /busy-a.*outage at/]);
+    await expect(page.getByRole("rowheader")).toHaveText([
+        /busy-b.*has wrong values.*never has a hit/,
+        /busy-a.*outage at/,
+    ]);
     await page.getByLabel("Sort by").selectOption("Time of loads");
     await expect(page.getByRole("rowheader")).toHaveText([/busy-a/, /busy-b/]);
     await expectAccessible(page);

@@ -47,6 +47,12 @@ export function Activity(cache: Cache) {
                     The hit rate fell at <strong>{clock(fellAt)}</strong>, and has not recovered.
                 </Notice>
             )}
+            {!!recent.wrongHits && (
+                <Notice kind="warn">
+                    Verify has found {counted(recent.wrongHits, "wrong value")} in the last 5 minutes. The instances
+                    below name the method.
+                </Notice>
+            )}
             {!!recent.notStored && (
                 <Notice kind="warn">
                     {counted(recent.notStored, "loaded value")} could not be stored in the last 5 minutes.

@@ -32,6 +32,7 @@ const ORDERS: Record<string, (cache: Cache) => number> = {
 function warnings({ outageAt, noHits, slowInstance, fellAt, delays, recent }: Cache): string[] {
     return [
         outageAt && `outage at ${clock(outageAt)}`,
+        recent.wrongHits && "has wrong values",
         noHits && "never has a hit",
         slowInstance && "an instance confirms slowly",
         fellAt && `fell at ${clock(fellAt)}`,

@@ -6668,6 +6668,7 @@ components:
         removed: { type: integer, format: int64, description: Keys that the instances evicted }
         clears: { type: integer, format: int64, description: How often the instances cleared the cache }
         unavailable: { type: integer, format: int64, description: Calls that met an outage or a refused token }
+        wrongHits: { type: integer, format: int64, description: Cached values that `verify` has found to be wrong }
     CacheSetting:
       type: object
       required: [name, value, origin]

@@ -37,6 +37,7 @@ import org.springframework.util.unit.DataSize;
  * @param values whether values are in the cluster or in each instance; if empty, {@code concord.client.values} decides
  * @param onUnavailableSet whether {@code onUnavailable} applies. Otherwise {@code concord.client.on-unavailable} decides, whose
  *     default is {@code fail} for shared values and {@code miss} for local ones
+ * @param verify the share of the hits, from 0 to 1, for which the method runs as well, to find wrong values
  */
 public record CacheSettings(
         Optional<Duration> timeToLive,
@@ -49,7 +50,8 @@ public record CacheSettings(
         Eviction eviction,
         boolean readsRenew,
         Optional<Values> values,
-        boolean onUnavailableSet) {
+        boolean onUnavailableSet,
+        double verify) {
     /**
      * Entries never expire, keys have no prefix, null is cached, failures are thrown, writes are awaited, and there are no tags.
      */
@@ -63,6 +65,38 @@ public record CacheSettings(
         if (onIncompatibleValue == Fallback.STALE) {
             throw new IllegalArgumentException("on-incompatible-value is stale; it must be fail or miss");
         }
+        if (!(verify >= 0 && verify <= 1)) {
+            throw new IllegalArgumentException(
+                    "verify is " + verify + "; it must be a share from 0 to 1, such as 0.01");
+        }
+    }
+
+    /** Creates settings that verify no hits. */
+    public CacheSettings(
+            Optional<Duration> timeToLive,
+            String keyPrefix,
+            boolean allowNullValues,
+            Fallback onIncompatibleValue,
+            Fallback onUnavailable,
+            boolean awaitWrites,
+            Set<String> tags,
+            Eviction eviction,
+            boolean readsRenew,
+            Optional<Values> values,
+            boolean onUnavailableSet) {
+        this(
+                timeToLive,
+                keyPrefix,
+                allowNullValues,
+                onIncompatibleValue,
+                onUnavailable,
+                awaitWrites,
+                tags,
+                eviction,
+                readsRenew,
+                values,
+                onUnavailableSet,
+                0);
     }
 
     /** Creates settings that leave the place of the values to the client, and with {@link Fallback#FAIL} also outages. */
@@ -188,6 +222,11 @@ public record CacheSettings(
         return changed(copy -> copy.values = Optional.of(place));
     }
 
+    /** Runs the method also for this share of the hits, and reports values that differ. The method must have no side effects. */
+    public CacheSettings withVerify(double share) {
+        return changed(copy -> copy.verify = share);
+    }
+
     Optional<OnUnavailable> outageChoice() {
         return onUnavailableSet ? Optional.of(OnUnavailable.valueOf(onUnavailable.name())) : Optional.empty();
     }
@@ -212,7 +251,7 @@ public record CacheSettings(
         return changed(copy -> copy.eviction = eviction.withMaxEntries(entries));
     }
 
-    /** Limits the total size of keys and values, like {@link #withMaxEntries}. */
+    /** Limits the total size of keys and values, like {@link #withMaxEntries}. For local values, that is their weight in each instance. */
     public CacheSettings withMaxSize(DataSize size) {
         return changed(copy -> copy.eviction = eviction.withMaxBytes(size.toBytes()));
     }
@@ -238,7 +277,8 @@ public record CacheSettings(
                 copy.eviction,
                 copy.readsRenew,
                 copy.values,
-                copy.onUnavailableSet);
+                copy.onUnavailableSet,
+                copy.verify);
     }
 
     /** The components while they are changed. */
@@ -254,5 +294,6 @@ public record CacheSettings(
         boolean readsRenew = readsRenew();
         Optional<Values> values = values();
         boolean onUnavailableSet = onUnavailableSet();
+        double verify = verify();
     }
 }

@@ -123,9 +123,10 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
 
     @Override
     protected @Nullable Cache getMissingCache(String name) {
-        if (!given.isCreatingOnDemand() && !given.names().contains(name)) {
+        if (!given.allows(name)) {
             return null;
         }
+        given.warnOfMissedSettings(name);
         var cache = open(name);
         creationListeners.forEach(listener -> listener.accept(cache));
         return cache;
@@ -154,7 +155,8 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
                                 client().cache(name, given.settings(name), given.hasStatistics()),
                                 given.settings(name),
                                 outage,
-                                given.tagResolver()),
+                                given.tagResolver(),
+                                given.weigherOf(name)),
                         given.continuations()));
     }
 

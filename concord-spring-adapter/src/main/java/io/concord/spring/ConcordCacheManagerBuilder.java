@@ -1,14 +1,18 @@
 package io.concord.spring;
 
+import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.Values;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
+import java.util.function.ToLongBiFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
@@ -24,6 +28,9 @@ public final class ConcordCacheManagerBuilder {
     private final Function<@Nullable ClassLoader, ClientManager> opening;
     private final Set<String> names = new LinkedHashSet<>();
     private final Map<String, CacheSettings> settings = new LinkedHashMap<>();
+    private final Map<String, UnaryOperator<CacheSettings>> patterns = new LinkedHashMap<>();
+    private final Map<String, ToLongBiFunction<Object, Object>> weighers = new LinkedHashMap<>();
+    private final SimilarNames similar = new SimilarNames();
     private CacheSettings defaults = CacheSettings.DEFAULTS;
     private @Nullable Executor continuations;
     private TagResolver tagResolver = TagResolver.NONE;
@@ -56,7 +63,31 @@ public final class ConcordCacheManagerBuilder {
         return this;
     }
 
-    /** Restricts the manager to the named caches. By default, other caches are created on first use. */
+    /**
+     * Changes the defaults for the caches that match a pattern and have no settings of their own. Of several patterns, the longest
+     * comes last.
+     *
+     * @param pattern a name in which {@code *} stands for any text, such as {@code users:*}
+     */
+    public ConcordCacheManagerBuilder withCaches(String pattern, UnaryOperator<CacheSettings> change) {
+        patterns.put(pattern, change);
+        return this;
+    }
+
+    /**
+     * Sets the weight of the local values of a cache. Their sum stays within its {@link CacheSettings#withMaxSize max-size}. Without a
+     * weigher, the weight is an estimate of their bytes. A cached null weighs 1.
+     *
+     * @param cache its name, or a pattern as for {@link #withCaches}
+     * @param weigher runs once for each stored value
+     */
+    @SuppressWarnings("unchecked")
+    public <K, V> ConcordCacheManagerBuilder weigher(String cache, ToLongBiFunction<K, V> weigher) {
+        weighers.put(cache, (ToLongBiFunction<Object, Object>) weigher);
+        return this;
+    }
+
+    /** Restricts the manager to the named caches and patterns. By default, other caches are created on first use. */
     public ConcordCacheManagerBuilder disableCreateOnMissingCache() {
         this.creatingOnDemand = false;
         return this;
@@ -127,7 +158,32 @@ public final class ConcordCacheManagerBuilder {
     }
 
     CacheSettings settings(String name) {
-        return settings.getOrDefault(name, defaults);
+        var found = defaults;
+        for (var pattern : CachePatterns.matching(patterns.keySet(), name)) {
+            found = Objects.requireNonNull(patterns.get(pattern)).apply(found);
+        }
+        return settings.getOrDefault(name, found);
+    }
+
+    void warnOfMissedSettings(String name) {
+        if (!settings.containsKey(name)) {
+            var matching = CachePatterns.matching(patterns.keySet(), name);
+            similar.warn(
+                    settings.keySet().stream()
+                            .filter(other -> matching.stream().noneMatch(pattern -> pattern.contains(other)))
+                            .toList(),
+                    name);
+        }
+    }
+
+    boolean allows(String name) {
+        return creatingOnDemand
+                || names.contains(name)
+                || CachePatterns.find(patterns, name).isPresent();
+    }
+
+    @Nullable ToLongBiFunction<Object, Object> weigherOf(String name) {
+        return CachePatterns.find(weighers, name).orElse(null);
     }
 
     Executor continuations() {
@@ -154,10 +210,6 @@ public final class ConcordCacheManagerBuilder {
 
     TagResolver tagResolver() {
         return tagResolver;
-    }
-
-    boolean isCreatingOnDemand() {
-        return creatingOnDemand;
     }
 
     boolean isLocalByDefault() {

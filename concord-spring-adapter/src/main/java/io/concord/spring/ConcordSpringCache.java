@@ -8,9 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
+import org.springframework.util.ClassUtils;
 
 /**
  * A Spring cache in a Concord cluster, shared by all JVMs that use the cluster. {@code putIfAbsent} is atomic, and {@code clear}
@@ -57,6 +59,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
 
     @Override
     public final String getName() {
+        MethodCall.named(methods);
         return methods.entries.getName();
     }
 
@@ -85,6 +88,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return methods.failuresAfterCommit.get();
     }
 
+    /** Returns how many wrong values {@link CacheSettings#verify} has found. */
+    public final long getWrongHits() {
+        return methods.verifier == null ? 0 : methods.verifier.wrongHits();
+    }
+
     /** Returns how many operations were skipped because their key cannot be stored. */
     public final long getUnsupportedKeys() {
         return methods.unsupportedKeys.count();
@@ -100,7 +108,9 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         var call = MethodCall.current();
         Object found = null;
         try {
-            found = methods.in(call).get(key);
+            found = call == null
+                    ? methods.results.get(key)
+                    : call.verifying(methods, key).apply(methods.in(call).get(key));
             return found;
         } finally {
             // An error handler may turn a failure into a miss.
@@ -131,9 +141,36 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
         try {
-            return (T) fromStoreValue(methods.in(MethodCall.current()).get(key, () -> loaded(valueLoader)));
+            var call = MethodCall.current();
+            var check = HitCheck.sample(methods, key, call);
+            return (T) fromStoreValue(
+                    check == null
+                            ? methods.in(call).get(key, () -> loaded(valueLoader))
+                            : verified(call, check, key, valueLoader));
         } catch (LoadFailure e) {
             throw new ValueRetrievalException(key, valueLoader, e.getCause());
+        }
+    }
+
+    private Object verified(@Nullable MethodCall call, HitCheck check, Object key, Callable<?> loader) {
+        var hasRun = new AtomicBoolean();
+        var stored = methods.in(call).get(key, () -> {
+            hasRun.set(true);
+            return loaded(loader);
+        });
+        if (hasRun.get() || !check.found(stored)) {
+            return stored;
+        }
+        var name = call == null
+                ? "the loader " + ClassUtils.getShortName(loader.getClass()).replaceFirst("\\W+Lambda.*", "")
+                : call.name();
+        try {
+            var fresh = loaded(loader);
+            check.compare(name, fresh);
+            return fresh;
+        } catch (LoadFailure e) {
+            check.failed(name, e);
+            throw e;
         }
     }
 

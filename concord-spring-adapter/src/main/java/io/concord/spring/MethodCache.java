@@ -4,6 +4,7 @@ import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.HitVerifier;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultMode;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongBiFunction;
 import javax.cache.integration.CacheWriterException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
@@ -37,21 +39,37 @@ final class MethodCache implements ResultPolicy {
     final ConcordCache<Object, Object> entries;
     final CacheSettings settings;
     final CachedResults results;
+
+    /** Null unless hits are verified. */
+    final @Nullable HitVerifier verifier;
+
     private final String name;
     private final ResultMode mode;
     private final Outage outage;
     private final TagResolver resolver;
+    private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
-    MethodCache(ConcordCache<Object, Object> entries, CacheSettings settings, Outage outage, TagResolver resolver) {
+    MethodCache(
+            ConcordCache<Object, Object> entries,
+            CacheSettings settings,
+            Outage outage,
+            TagResolver resolver,
+            @Nullable ToLongBiFunction<Object, Object> weigher) {
         this.entries = entries;
         this.name = entries.getName();
         this.mode = entries.resultMode(settings.values(), settings.outageChoice());
         this.settings = settings;
         this.outage = outage;
         this.resolver = resolver;
+        this.weigher = weigher;
         this.unsupportedKeys = new SkippedOperations("cache '" + name + "': a call is not cached", System::nanoTime);
         this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
         this.results = entries.results(this);
+        this.verifier = settings.verify() > 0 ? results.verifier() : null;
+        if (weigher != null
+                && (!mode.isLocal() || settings.eviction().maxBytes().orElse(0L) == 0)) {
+            LOG.log(Level.WARNING, "the weigher of cache '" + name + "' needs values=local and a max-size");
+        }
     }
 
     /** @param call null for a direct use of the cache, whose context is that of its thread */
@@ -113,6 +131,13 @@ final class MethodCache implements ResultPolicy {
         var all = new LinkedHashSet<>(settings.tags());
         all.addAll(resolver.tags(name, key, value instanceof NullValue ? null : value));
         return all;
+    }
+
+    @Override
+    public OptionalLong weight(Object key, Object value) {
+        return weigher == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(value instanceof NullValue ? 1 : weigher.applyAsLong(key, value));
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -57,6 +58,12 @@ class MethodCall implements MethodInvocation, CallContext {
 
     private int puts;
 
+    /** Whether Spring's caches came from Concord's manager during this call. */
+    private boolean hasAskedManager;
+
+    /** The hit that this call runs its method for. */
+    private volatile @Nullable HitCheck check;
+
     /** When the changes were last announced; 0 for never. */
     private long announcedNanos;
 
@@ -95,14 +102,26 @@ class MethodCall implements MethodInvocation, CallContext {
     /** Notes a cache that Spring has looked up for the current call. */
     static void resolved(Supplier<@Nullable MethodCache> cache) {
         var call = current();
-        if (call == null) {
-            return;
+        if (call != null) {
+            call.hasAskedManager = true;
+            call.add(cache);
         }
-        if (call.resolved != null) {
-            call.resolvedEarlier = call.resolvedEarlier == null ? new ArrayList<>(2) : call.resolvedEarlier;
-            call.resolvedEarlier.add(call.resolved);
+    }
+
+    /** Notes a cache whose name Spring reads. That also shows the caches that a manager of the application has kept from earlier calls. */
+    static void named(MethodCache cache) {
+        var call = current();
+        if (call != null && !call.hasAskedManager) {
+            call.add(() -> cache);
         }
-        call.resolved = cache;
+    }
+
+    private void add(Supplier<@Nullable MethodCache> cache) {
+        if (resolved != null) {
+            resolvedEarlier = resolvedEarlier == null ? new ArrayList<>(2) : resolvedEarlier;
+            resolvedEarlier.add(resolved);
+        }
+        resolved = cache;
     }
 
     /** Returns Concord's caches among those of the method's operations. */
@@ -118,8 +137,18 @@ class MethodCall implements MethodInvocation, CallContext {
     @Nullable Object intercept(MethodInterceptor interceptor) throws Throwable {
         var before = enter(this);
         try {
-            return interceptor.invoke(this);
+            var result = interceptor.invoke(this);
+            // Spring puts no result that 'unless' refuses. A decorator may store the others in another form.
+            if (hasReturned
+                    && check != null
+                    && (ObjectUtils.unwrapOptional(returned) == null || !method().mayHaveDecorator())) {
+                check.compare(name(), ObjectUtils.unwrapOptional(returned));
+            }
+            return result;
         } catch (Throwable e) {
+            if (!hasReturned && check != null) {
+                check.failed(name(), e);
+            }
             if (hasReturned && Outage.isTemporary(e)) {
                 replay(interceptor, e);
             }
@@ -358,6 +387,38 @@ class MethodCall implements MethodInvocation, CallContext {
         misses.add(new Miss(cache, key, snapshot, cache.results.stamp()));
         oldestData();
         missedNanos = System.nanoTime();
+    }
+
+    /** Call it before a read. The result gets the stored value, and returns null instead if the method must verify it. */
+    final UnaryOperator<@Nullable Object> verifying(MethodCache cache, Object key) {
+        if (check != null) {
+            return ofFurtherCache -> null;
+        }
+        var sampled = cache.verifier != null && method().onlyLoads ? HitCheck.sample(cache, key, this) : null;
+        return sampled == null
+                ? found -> found
+                : found -> {
+                    if (!sampled.found(found)) {
+                        return found;
+                    }
+                    check = sampled;
+                    return null;
+                };
+    }
+
+    /** Compares the value of a put if it belongs to a verified hit. Returns whether it does. */
+    final boolean verifies(MethodCache cache, Object key, @Nullable Object value) {
+        var own = check;
+        if (own == null || !own.isOf(cache, key)) {
+            return false;
+        }
+        own.compare(name(), value);
+        return true;
+    }
+
+    final String name() {
+        return method().specific.getDeclaringClass().getSimpleName() + "."
+                + getMethod().getName();
     }
 
     /** A load ends with the body, or for an asynchronous method with its first put. */

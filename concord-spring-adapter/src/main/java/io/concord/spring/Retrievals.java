@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,9 @@ final class Retrievals {
         var waits = AsynchronousCall.waitsForCluster(call);
         var stays = waits || (call != null && results.isLocal());
         var evicted = call == null ? null : call.settled();
-        var asked = cache.in(call).getAsync(key).toCompletableFuture();
+        var verifying = call == null ? null : call.verifying(cache, key);
+        var stored = cache.in(call).getAsync(key).toCompletableFuture();
+        var asked = verifying == null ? stored : stored.thenApply(verifying);
         var read = evicted == null || evicted.isDone()
                 ? asked
                 : evicted.thenCompose(settled -> asked).toCompletableFuture();
@@ -77,6 +80,28 @@ final class Retrievals {
     /** Completes with the stored value, which one caller of all instances loads. */
     CompletionStage<Object> load(Object key, Supplier<CompletionStage<Object>> loader) {
         var call = AsynchronousCall.reading();
+        var check = call == null ? null : HitCheck.sample(cache, key, call);
+        if (call == null || check == null) {
+            return load(call, key, loader);
+        }
+        var hasRun = new AtomicBoolean();
+        var stored = load(call, key, () -> {
+                    hasRun.set(true);
+                    return loader.get();
+                })
+                .toCompletableFuture();
+        // Only this thread has the caller's context.
+        boolean isHit = stored.isDone() && !stored.isCompletedExceptionally() && !hasRun.get();
+        return isHit && check.found(stored.join())
+                ? loader.get().thenApply(fresh -> {
+                    check.compare(call.name(), fresh);
+                    return fresh;
+                })
+                : stored;
+    }
+
+    private CompletionStage<Object> load(
+            @Nullable AsynchronousCall call, Object key, Supplier<CompletionStage<Object>> loader) {
         if (AsynchronousCall.waitsForCluster(call)) {
             return loadHere(call, key, loader);
         }

@@ -46,6 +46,9 @@ record Writes(
     Write put(Object key, @Nullable Object value, boolean delayed) {
         var call = MethodCall.current();
         var miss = call == null ? null : call.missOf(cache, key);
+        if (call != null && call.verifies(cache, key, value)) {
+            return new Write(call, true, results -> CompletableFuture.completedFuture(false));
+        }
         var stamp = directMisses.take(key);
         var store = call == null ? direct(stamp) : ofMethod(call, miss);
         var isLoad = call != null && miss != null && !call.method().hasCachePut;
@@ -89,7 +92,8 @@ record Writes(
             return (results, key, value) -> results.fill(key, value, missStamp.getAsLong());
         }
         var since = missStamp.isEmpty() ? stampInTransaction() : OptionalLong.empty();
-        return (results, key, value) -> {
+        return (plain, key, value) -> {
+            var results = plain.forDirectPuts();
             var put = missStamp.isPresent()
                     ? cache.tolerating(results.fillOrEvict(key, value, missStamp.getAsLong()), RefusedException.class)
                     : change(results, key, value, since);

@@ -16,13 +16,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.support.AbstractCacheManager;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
@@ -36,6 +40,7 @@ class DeathTest {
     private static final int NEW = 2;
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private boolean isWrapped;
 
     @EnableCaching(order = 1)
     @EnableTransactionManagement(order = 2)
@@ -116,6 +121,18 @@ class DeathTest {
         await().atMost(Duration.ofSeconds(30)).until(() -> reader.known(1, NEW) == NEW);
     }
 
+    @Test
+    void a_manager_of_the_application_that_keeps_its_caches_changes_nothing() {
+        isWrapped = true;
+        var reader = start(new AtomicBoolean());
+        var writer = new Writer();
+        load(reader, 1);
+
+        writer.shop.evict(1, writer::commitAndDie);
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> reader.known(1, NEW) == NEW);
+    }
+
     /** A load that begins before the cache has joined may not be stored. */
     private static void load(Shop shop, int id) {
         for (int i = 0; i < 3; i++) {
@@ -143,6 +160,24 @@ class DeathTest {
         }
     }
 
+    private static final class OfTenant extends AbstractCacheManager {
+        private final CacheManager concord;
+
+        OfTenant(CacheManager concord) {
+            this.concord = concord;
+        }
+
+        @Override
+        protected List<Cache> loadCaches() {
+            return List.of();
+        }
+
+        @Override
+        protected @Nullable Cache getMissingCache(String name) {
+            return concord.getCache(name + ":acme");
+        }
+    }
+
     /** A dead instance reaches no member. */
     private Shop start(AtomicBoolean isDead) {
         var client = new EmbeddedManager(store ->
@@ -162,6 +197,13 @@ class DeathTest {
         context.registerBean(
                 ConcordCacheManager.class,
                 ConcordCacheManager.builder(client.manager()).cacheDefaults(settings)::build);
+        if (isWrapped) {
+            context.registerBean(
+                    "ofTenant",
+                    CacheManager.class,
+                    () -> new OfTenant(context.getBean(ConcordCacheManager.class)),
+                    bean -> bean.setPrimary(true));
+        }
         context.register(NoResources.class, Shop.class, Advice.class);
         context.refresh();
         return context.getBean(Shop.class);

@@ -12,7 +12,11 @@ final class LogLines extends Handler implements AutoCloseable {
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     LogLines(Class<?> type) {
-        logger = Logger.getLogger(type.getName());
+        this(type.getName());
+    }
+
+    LogLines(String name) {
+        logger = Logger.getLogger(name);
         logger.addHandler(this);
     }
 

@@ -143,6 +143,8 @@ class DocumentsTest {
 
         var named = all(SETTING, document, 0).stream()
                 .map(key -> key.replaceFirst(OF_ONE_CACHE, "concord.cache.defaults."))
+                // The name of a cache continues with a colon.
+                .map(key -> key.replaceFirst("^(concord[.]cache[.]caches)[.][a-z]+$", "$1"))
                 .map(key -> key.startsWith("concord.client.caches.") ? "concord.client.caches" : key)
                 .toList();
         assertThat(settings).as("settings in %s", document).containsAll(named);

@@ -3,8 +3,8 @@ package io.concord.jcache;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
-import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCacheException;
+import io.concord.jcache.api.HitVerifier;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
 sealed class ClusteredResults implements CachedResults, ResultParts.Source permits LocalResults {
-    private final ConcordCache<Object, Object> cache;
+    private final ClusteredCache<Object, Object> cache;
     final Caller steps;
     final ResultPolicy policy;
     final ResultEntries entries;
@@ -83,6 +83,16 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     @Override
     public CachedResults in(CallContext context) {
         return new ClusteredResults(this, context);
+    }
+
+    @Override
+    public HitVerifier verifier() {
+        var open = cache.open();
+        return new ResultVerifier(
+                this,
+                cache.getName(),
+                open.settings().current().isPrivate(),
+                open.wiring().store().connection()::nanoTime);
     }
 
     final ResultCall rules() {
@@ -226,6 +236,15 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         }
     }
 
+    private <T> CompletionStage<T> store(Object key, Object value, Function<Slot, CompletionStage<T>> put) {
+        return change(key, slot -> {
+            beforePut(slot, value);
+            return put.apply(slot);
+        });
+    }
+
+    void beforePut(Slot slot, Object value) {}
+
     private CompletionStage<?> evictAll(Object key, Collection<Key> names) {
         return CompletableFuture.allOf(names.stream()
                 .map(name -> evictName(key, name).toCompletableFuture())
@@ -282,17 +301,17 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
 
     @Override
     public CompletionStage<?> fillOrEvict(Object key, Object value, long stamp) {
-        return change(key, slot -> rules().fillOrEvict(slot, value, stamp));
+        return store(key, value, slot -> rules().fillOrEvict(slot, value, stamp));
     }
 
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags) {
-        return change(key, slot -> rules().put(slot, value, tags));
+        return store(key, value, slot -> rules().put(slot, value, tags));
     }
 
     @Override
     public CompletionStage<?> put(Object key, Object value, Set<String> tags, long stamp) {
-        return change(key, slot -> rules().put(slot, value, tags, stamp));
+        return store(key, value, slot -> rules().put(slot, value, tags, stamp));
     }
 
     @Override

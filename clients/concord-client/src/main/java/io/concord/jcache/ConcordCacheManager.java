@@ -195,10 +195,11 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
     @Override
     public CompletionStage<Long> evictTagAsync(String tag) {
         requireOpen();
+        long local = localCaches.count(new Tag(tag));
         return removals()
                 .evict(new Tag(tag), environment.caches().prefix())
                 .whenComplete((reply, failure) -> forgetNearEntries())
-                .thenApplyAsync(reply -> ((DataOutcome.RangeDeleted) reply.outcome()).count(), threads.steps());
+                .thenApplyAsync(reply -> local + ((DataOutcome.RangeDeleted) reply.outcome()).count(), threads.steps());
     }
 
     /** Clears the bounded near caches completely: another JVM may have tagged an entry that they still hold without the tag. */

@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-/** Warns once if Hibernate creates a region without Concord's extension. Needs no class of Hibernate. */
+/** Logs an error once if Hibernate creates a region without Concord's extension. Needs no class of Hibernate. */
 final class HibernateCheck {
     private static final System.Logger LOG = System.getLogger(HibernateCheck.class.getName());
 
@@ -14,8 +14,10 @@ final class HibernateCheck {
                         .noneMatch(frame -> frame.getClassName().startsWith("io.concord.jcache.hibernate."))) {
             warned = true;
             LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Hibernate runs without Concord's extension, so a release with a changed mapping would misread cached entries; see 'New releases' in docs/caches/hibernate.md");
+                    System.Logger.Level.ERROR,
+                    "Hibernate runs without Concord's extension, so it can return old rows, and values=local has no effect. A region"
+                            + " factory of your own must extend io.concord.jcache.hibernate.ConcordRegionFactory instead of"
+                            + " JCacheRegionFactory. Otherwise Hibernate is older than 6, or cannot see the services in Concord's jar; see docs/caches/hibernate.md");
         }
     }
 }

@@ -28,22 +28,37 @@ final class LocalResults extends ClusteredResults {
 
     private final LocalEntries values;
     private final CacheStatistics statistics;
+    private final boolean mayBeLoad;
 
     LocalResults(ClusteredCache<Object, Object> cache, ResultEntries entries, LocalEntries values, ResultState state) {
         super(cache, entries, state);
         this.values = values;
         this.statistics = cache.open().wiring().statistics();
+        this.mayBeLoad = false;
     }
 
-    private LocalResults(LocalResults same, CallContext call) {
+    private LocalResults(LocalResults same, CallContext call, boolean mayBeLoad) {
         super(same, call);
         this.values = same.values;
         this.statistics = same.statistics;
+        this.mayBeLoad = mayBeLoad;
     }
 
     @Override
     public CachedResults in(CallContext context) {
-        return new LocalResults(this, context);
+        return new LocalResults(this, context, mayBeLoad);
+    }
+
+    @Override
+    public CachedResults forDirectPuts() {
+        return new LocalResults(this, call, true);
+    }
+
+    @Override
+    void beforePut(Slot slot, Object value) {
+        if (mayBeLoad && slot instanceof LocalSlot local) {
+            local.watchPut(value);
+        }
     }
 
     @Override
@@ -89,7 +104,7 @@ final class LocalResults extends ClusteredResults {
 
     @Override
     Slot slot(Object key, Caller caller) {
-        return isLocal() ? values.slot(key, caller, state) : super.slot(key, caller);
+        return isLocal() ? values.slot(key, caller, state, mayBeLoad) : super.slot(key, caller);
     }
 
     @Override

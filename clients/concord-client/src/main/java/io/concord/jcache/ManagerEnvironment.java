@@ -1,5 +1,6 @@
 package io.concord.jcache;
 
+import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
@@ -57,7 +58,7 @@ record ManagerEnvironment(
                 .withFilter(values.serialFilter())
                 .withValueFormatProvider(values.valueFormatProvider());
         return new ManagerEnvironment(
-                HttpStoreConnection.open(settings, Exceptions::of),
+                HttpStoreConnection.openForCaches(settings, key.classLoader(), Exceptions::of),
                 settings.transport().timeout(),
                 values.undecodableIsMiss(),
                 new Codecs(key.classLoader(), serial, values.compressFromBytes()),
@@ -68,7 +69,9 @@ record ManagerEnvironment(
 
     SetupResolver settings(String cache, ExpiryPolicy ofCreator) {
         var settings = new SetupResolver(cache, caches, near);
-        settings.createdWith(Objects.requireNonNull(ofCreator, "expiry policy"), ttls.get(cache));
+        settings.createdWith(
+                Objects.requireNonNull(ofCreator, "expiry policy"),
+                CachePatterns.find(ttls, cache).orElse(null));
         return settings;
     }
 

@@ -2,6 +2,7 @@ package io.concord.settings;
 
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.EmbeddedStores;
+import java.net.URI;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +41,13 @@ public record EmbeddedAddress(String text, EmbeddedStores stores) {
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new IllegalSettingsException(List.of(ClientKey.ENDPOINTS.key() + ": " + e.getMessage()), e);
         }
+    }
+
+    /** See {@link EmbeddedStores#linkAt}. */
+    public static Optional<EmbeddedLink> linkAt(List<URI> endpoints, ClassLoader loader) {
+        return endpoints.size() == 1
+                ? stores(loader).flatMap(stores -> stores.linkAt(endpoints.get(0)))
+                : Optional.empty();
     }
 
     private static Optional<EmbeddedStores> stores(ClassLoader loader) {

@@ -1,5 +1,6 @@
 package io.concord.spi;
 
+import java.net.URI;
 import java.util.Optional;
 
 /** The stores that run in this JVM. The client finds the implementation with {@link java.util.ServiceLoader}. */
@@ -17,6 +18,11 @@ public interface EmbeddedStores {
      * @throws IllegalStateException if the store cannot start
      */
     EmbeddedLink link(String address);
+
+    /** Returns a link that shares the time and the resets of the store with this HTTP endpoint; empty if it is not in this JVM. */
+    default Optional<EmbeddedLink> linkAt(URI endpoint) {
+        return Optional.empty();
+    }
 
     /** Returns the address of the store of the test that runs on this thread; empty if there is none. */
     Optional<String> addressOfTest();

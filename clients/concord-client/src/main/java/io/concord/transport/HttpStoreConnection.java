@@ -124,6 +124,18 @@ public final class HttpStoreConnection implements StoreConnection {
         return new HttpStoreConnection(link == null ? settings : settings.at(link), link, exceptions);
     }
 
+    /** Like {@link #open}. If the endpoint is that of a store in this JVM, local values also follow its time. */
+    public static HttpStoreConnection openForCaches(
+            ClientSettings settings, ClassLoader loader, Function<Failure, ? extends RuntimeException> exceptions) {
+        return settings.embedded().isPresent()
+                ? open(settings, exceptions)
+                : new HttpStoreConnection(
+                        settings,
+                        EmbeddedAddress.linkAt(settings.address().endpoints(), loader)
+                                .orElse(null),
+                        exceptions);
+    }
+
     /**
      * Describes this process for operators. Later holders and subscribers carry its name.
      *

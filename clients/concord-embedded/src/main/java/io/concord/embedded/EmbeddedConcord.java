@@ -210,20 +210,16 @@ public final class EmbeddedConcord implements AutoCloseable {
         }
         endFaults();
         // The same holds for an open cache.
-        boolean hasCaches = store.links().stream()
-                .flatMap(link -> link.client().stream())
-                .anyMatch(client -> !(client instanceof Concord));
+        boolean hasCaches = store.clients().stream().anyMatch(client -> !(client instanceof Concord));
         withoutLoans(() -> store.run(server -> server.reset(mark, hasApplication || hasCaches)));
-        store.links().forEach(link -> link.client().ifPresent(EmbeddedLink.Client::dropLocalValues));
+        store.clients().forEach(EmbeddedLink.Client::dropLocalValues);
         tellClients();
     }
 
     /** Keeps coherent near caches from using a loan across a change of the store, and from counting as late afterwards. */
     private void withoutLoans(Runnable change) {
-        var resumptions = store.links().stream()
-                .flatMap(link -> link.client().stream())
-                .map(EmbeddedLink.Client::suspendLoans)
-                .toList();
+        var resumptions =
+                store.clients().stream().map(EmbeddedLink.Client::suspendLoans).toList();
         try {
             change.run();
         } finally {

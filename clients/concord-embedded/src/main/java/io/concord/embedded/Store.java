@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,10 @@ final class Store {
 
     private final StoreAddress address;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
+
+    /** The cache managers that use the endpoint of a link, with a token of their own. They do not keep the node running. */
+    private final Set<EmbeddedLink.Client> guests = ConcurrentHashMap.newKeySet();
+
     private volatile int nodePort;
     private volatile long advancedNanos;
 
@@ -86,6 +91,22 @@ final class Store {
             }
             throw e;
         }
+    }
+
+    static Optional<EmbeddedLink> guestAt(URI endpoint) {
+        return ALL.values().stream()
+                .flatMap(store -> store.links.stream())
+                .filter(link -> link.endpoint().getPort() == endpoint.getPort()
+                        && (link.endpoint().getHost().equals(endpoint.getHost())
+                                || "localhost".equals(endpoint.getHost())))
+                .findFirst()
+                .map(link -> new GuestLink(link, link.store().guests));
+    }
+
+    /** Returns the clients of all links, and the guests. */
+    List<EmbeddedLink.Client> clients() {
+        return Stream.concat(links.stream().flatMap(link -> link.client().stream()), guests.stream())
+                .toList();
     }
 
     StoreAddress address() {

@@ -250,8 +250,9 @@ class LocalValuesTest {
         // A flush can join a resend that began in the outage.
         await().atMost(LocalInstance.PATIENCE).ignoreExceptions().untilAsserted(() -> done(stale.results.flush()));
 
+        // So can a read, which then misses.
+        await().atMost(LocalInstance.PATIENCE).until(() -> "old".equals(missing.results.get("coffee")));
         assertThat(missing.results.get("tea")).isNull();
-        assertThat(missing.results.get("coffee")).isEqualTo("old");
     }
 
     @Test

@@ -37,7 +37,7 @@ record CacheReport(JsonObject answer) {
             var recent = cache.getJsonObject("recent");
             table.row(
                     cache.getString("namespace"),
-                    CacheText.list(cache, "modes") + (cache.containsKey("private") ? ", private" : ""),
+                    modes(cache),
                     CacheText.list(cache, "applications"),
                     cell(cache, "instanceCount"),
                     size(cache),
@@ -48,6 +48,11 @@ record CacheReport(JsonObject answer) {
                     String.join("; ", notes(cache)));
         }
         return table + limits();
+    }
+
+    private static String modes(JsonObject cache) {
+        var modes = CacheText.list(cache, "modes");
+        return cache.containsKey("private") ? modes + (modes.isEmpty() ? "" : ", ") + "private" : modes;
     }
 
     String details() {
@@ -76,6 +81,9 @@ record CacheReport(JsonObject answer) {
         var notes = new ArrayList<String>();
         if (cache.containsKey("outageAt")) {
             notes.add("outage " + ago(cache, "outageAt"));
+        }
+        if (CacheText.number(cache.getJsonObject("recent"), "wrongHits") > 0) {
+            notes.add("verify found wrong values");
         }
         if (cache.containsKey("noHits")) {
             notes.add("never has a hit");

@@ -111,10 +111,11 @@ class CacheCommandTest {
         var report = new CacheReport(JsonValues.object("""
         {"time":"2026-12-29T03:12:40Z","caches":[
         {"namespace":"few","source":"instances","lastMinute":{},"recent":{"loads":1,"loadMillis":900},"outageAt":"2026-12-29T03:09:00Z"},
-        {"namespace":"many","source":"instances","lastMinute":{},"recent":{"loads":90,"loadMillis":90},"noHits":true,"slowInstance":true}]}"""));
+        {"namespace":"many","source":"instances","lastMinute":{},"recent":{"loads":90,"loadMillis":90,"wrongHits":1},"noHits":true,"slowInstance":true}]}"""));
 
         assertThat(report.overview("loads"))
-                .containsSubsequence("many", "never has a hit", "confirms slowly", "few", "outage 3m ago");
+                .containsSubsequence(
+                        "many", "wrong values", "never has a hit", "confirms slowly", "few", "outage 3m ago");
         assertThat(report.overview("loadMillis")).containsSubsequence("few", "900ms", "many");
         assertThat(shell.piped("", "cache list --sort size")).isEqualTo(ExitCodes.USAGE);
     }

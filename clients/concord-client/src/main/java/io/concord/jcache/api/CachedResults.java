@@ -20,6 +20,16 @@ public interface CachedResults {
         return this;
     }
 
+    /** Returns a view for puts that may be loads. With local values, another instance then keeps its value if that is equal. */
+    default CachedResults forDirectPuts() {
+        return this;
+    }
+
+    /** Returns a new verifier for the hits of this cache. */
+    default HitVerifier verifier() {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot verify its hits");
+    }
+
     /** Returns whether values stay in this instance now, so that a hit or a miss usually needs no request. */
     default boolean isLocal() {
         return false;

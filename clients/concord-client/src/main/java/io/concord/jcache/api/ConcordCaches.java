@@ -35,7 +35,7 @@ public interface ConcordCaches extends CacheManager {
      * stage was not awaited, takes effect before or after the removals.
      *
      * @param tag 1 to 128 bytes of UTF-8
-     * @return the number of removed entries
+     * @return the number of removed entries, with the local values of this instance only
      * @throws IllegalArgumentException if the tag is empty or too long
      * @throws ConcordCacheException if the operation fails; an {@link IndeterminateException} if it is unknown whether the
      *     entries were removed

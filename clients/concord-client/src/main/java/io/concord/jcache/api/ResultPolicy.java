@@ -1,6 +1,7 @@
 package io.concord.jcache.api;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -21,6 +22,11 @@ public interface ResultPolicy extends CallContext {
 
     default Set<String> tags(Object key, Object value) {
         return Set.of();
+    }
+
+    /** Returns the weight of a local value, which counts against {@code max-size}; empty to estimate its bytes. */
+    default OptionalLong weight(Object key, Object value) {
+        return OptionalLong.empty();
     }
 
     /** Returns whether reads miss without asking the cluster. Loaded values are not stored then. */

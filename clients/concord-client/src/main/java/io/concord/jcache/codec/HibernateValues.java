@@ -1,9 +1,11 @@
 package io.concord.jcache.codec;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import javax.cache.CacheException;
+import org.jspecify.annotations.Nullable;
 
 /** Separates entities from Hibernate without loading anything. Uses reflection, because the client does not depend on Hibernate. */
 final class HibernateValues {
@@ -25,6 +27,35 @@ final class HibernateValues {
     static boolean isCollection(Object object) {
         return object.getClass().getName().startsWith("org.hibernate.collection.")
                 && (object instanceof Collection || object instanceof Map);
+    }
+
+    static boolean isProxy(Object object) {
+        return object.getClass().getName().contains("$HibernateProxy");
+    }
+
+    /** Returns the entity of a proxy; null if it is not loaded. Reads only fields, because the proxy's methods may use its session. */
+    static @Nullable Object targetOf(Object proxy) throws IllegalAccessException {
+        var initializer = field(proxy, "$$_hibernate_interceptor");
+        return initializer == null ? null : field(initializer, "target");
+    }
+
+    private static @Nullable Object field(Object owner, String name) throws IllegalAccessException {
+        for (var field : OwnFields.of(owner.getClass()).readable()) {
+            if (field.getName().equals(name)) {
+                return field.get(owner);
+            }
+        }
+        return null;
+    }
+
+    /** Returns the collection within one of Hibernate, whose own methods may use its session. */
+    static Object wrapped(Object collection) throws IllegalAccessException {
+        for (var field : ObjectShape.instanceFields(collection.getClass())) {
+            if (field.getName().matches("bag|collection|list|map|set|values") && field.trySetAccessible()) {
+                return Objects.requireNonNullElse(field.get(collection), List.of());
+            }
+        }
+        return "unknown";
     }
 
     /** Returns whether the object is a lazy collection, or the serialized form of a lazy proxy. */

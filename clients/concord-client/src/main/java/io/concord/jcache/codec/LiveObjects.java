@@ -20,7 +20,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -91,13 +90,13 @@ public final class LiveObjects {
                     "array",
                     IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)));
         }
-        if (HibernateValues.isNotLoaded(value) || type.contains("$HibernateProxy")) {
+        if (HibernateValues.isNotLoaded(value) || HibernateValues.isProxy(value)) {
             return Structure.literal(type, "(lazy)");
         }
         if (value instanceof Optional<?> optional) {
             return all(Kind.TUPLE, type, optional.stream());
         }
-        var elements = OwnElements.of(HibernateValues.isCollection(value) ? wrapped(value) : value);
+        var elements = OwnElements.of(HibernateValues.isCollection(value) ? HibernateValues.wrapped(value) : value);
         if (elements != null) {
             return all(value instanceof Map ? Kind.MAP : Kind.LIST, type, elements);
         }
@@ -110,16 +109,6 @@ public final class LiveObjects {
                         || Proxy.isProxyClass(value.getClass())
                 ? Structure.literal(type, "(" + type + ")")
                 : fields(value);
-    }
-
-    /** Returns the collection within one of Hibernate, whose own methods may use its session. */
-    private static Object wrapped(Object collection) throws IllegalAccessException {
-        for (var field : ObjectShape.instanceFields(collection.getClass())) {
-            if (field.getName().matches("bag|collection|list|map|set|values") && field.trySetAccessible()) {
-                return Objects.requireNonNullElse(field.get(collection), List.of());
-            }
-        }
-        return "unknown";
     }
 
     private Structure all(Kind kind, String type, Stream<?> parts) {

@@ -1,5 +1,6 @@
 package io.concord.jcache.local;
 
+import io.concord.core.operation.Invalidated.Slot;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -11,9 +12,13 @@ final class ChangedKeys {
     static final long ALL = Long.MAX_VALUE;
 
     private static final int BUCKETS = 2_048;
+    private static final Put NO_PUT = new Put(Slot.NO_DIGEST, 0, 0);
 
     /** The newest invalidation of the fingerprints in each bucket. A collision only refuses a load that was right. */
     private final Map<Integer, Long> byBucket = new ConcurrentHashMap<>();
+
+    /** The newest put with a digest in each bucket. */
+    private final Map<Integer, Put> puts = new ConcurrentHashMap<>();
 
     /** Counts the open announcements of this instance for each key. */
     private final Map<Long, Integer> own = new ConcurrentHashMap<>();
@@ -21,15 +26,39 @@ final class ChangedKeys {
     private volatile Set<Long> foreign = Set.of();
     private volatile long all;
 
+    /** @param stampOfOthers of the newest put in the bucket that has another digest. A digest includes the key */
+    private record Put(long digest, long stamp, long stampOfOthers) {
+        Put then(Put next) {
+            return digest == next.digest
+                    ? new Put(digest, Math.max(stamp, next.stamp), stampOfOthers)
+                    : new Put(next.digest, next.stamp, Math.max(stamp, stampOfOthers));
+        }
+
+        long newestUnlike(long other) {
+            return other == digest ? stampOfOthers : Math.max(stamp, stampOfOthers);
+        }
+    }
+
     static int bucket(int fingerprint) {
         return fingerprint & (BUCKETS - 1);
     }
 
-    /** An announced key counts as changed now. Its end is recorded before it is released, so this tests in the other order. */
     boolean isChangedSince(int fingerprint, long since) {
+        return isChangedSince(fingerprint, since, Slot.NO_DIGEST);
+    }
+
+    /**
+     * An announced key counts as changed now. Its end is recorded before it is released, so this tests in the other order. Likewise,
+     * {@link #recordAll} sets its stamp before it forgets the others.
+     *
+     * @param digest puts with this digest are no change. Otherwise the loads of a popular key would refuse each other for ever
+     */
+    boolean isChangedSince(int fingerprint, long since, long digest) {
         return isAnnounced(foreign, fingerprint)
                 || isAnnounced(own.keySet(), fingerprint)
                 || byBucket.getOrDefault(bucket(fingerprint), 0L) > since
+                || (!puts.isEmpty()
+                        && puts.getOrDefault(bucket(fingerprint), NO_PUT).newestUnlike(digest) > since)
                 || all > since;
     }
 
@@ -37,13 +66,24 @@ final class ChangedKeys {
         return !keys.isEmpty() && (keys.contains(fingerprint) || keys.contains(ALL));
     }
 
-    void record(int fingerprint, long stamp) {
-        byBucket.merge(bucket(fingerprint), stamp, Math::max);
+    /** Returns whether the last put that may concern this key had another digest. */
+    boolean hasOtherPut(int fingerprint, long digest) {
+        var put = puts.get(bucket(fingerprint));
+        return put != null && put.digest() != digest;
+    }
+
+    void record(int fingerprint, long stamp, long digest) {
+        if (digest == Slot.NO_DIGEST) {
+            byBucket.merge(bucket(fingerprint), stamp, Math::max);
+        } else {
+            puts.merge(bucket(fingerprint), new Put(digest, stamp, 0), Put::then);
+        }
     }
 
     void recordAll(long stamp) {
         all = Math.max(all, stamp);
         byBucket.values().removeIf(older -> older <= stamp);
+        puts.values().removeIf(older -> older.newestUnlike(Slot.NO_DIGEST) <= stamp);
     }
 
     Set<Long> foreign() {

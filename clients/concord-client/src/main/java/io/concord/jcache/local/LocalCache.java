@@ -3,6 +3,7 @@ package io.concord.jcache.local;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Invalidated.Slot;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.management.CacheActivity;
@@ -111,17 +112,17 @@ public final class LocalCache implements NearCacheStatistics {
                 entry,
                 nowNanos,
                 existing -> (existing == null || (replacing && existing.stamp() <= entry.stamp()))
-                        && (!refuses(entry.fingerprints(), entry.stamp()) || !refusesOvertaken));
+                        && (!refuses(entry.fingerprints(), entry.stamp(), entry.digest()) || !refusesOvertaken));
     }
 
     /** Returns whether a load with this stamp may be old. */
-    boolean refuses(int[] fingerprints, long stamp) {
-        return stamp < oldestLoad.get() || isChangedSince(fingerprints, stamp);
+    boolean refuses(int[] fingerprints, long stamp, long digest) {
+        return stamp < oldestLoad.get() || isChangedSince(fingerprints, stamp, digest);
     }
 
-    boolean isChangedSince(int[] fingerprints, long stamp) {
+    boolean isChangedSince(int[] fingerprints, long stamp, long digest) {
         for (int fingerprint : fingerprints) {
-            if (changed.isChangedSince(fingerprint, stamp)) {
+            if (changed.isChangedSince(fingerprint, stamp, digest)) {
                 return true;
             }
         }
@@ -141,10 +142,14 @@ public final class LocalCache implements NearCacheStatistics {
         values.invalidateAll(Long.MAX_VALUE);
     }
 
-    /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
     void invalidate(int fingerprint, long stamp) {
-        changed.record(fingerprint, stamp);
-        values.invalidate(fingerprint, stamp);
+        invalidate(new Slot(fingerprint, stamp));
+    }
+
+    /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
+    private void invalidate(Slot slot) {
+        changed.record(slot.fingerprint(), slot.stamp(), slot.digest());
+        values.invalidate(slot.fingerprint(), slot.stamp(), slot.digest());
     }
 
     void invalidateAll(long stamp) {
@@ -159,7 +164,7 @@ public final class LocalCache implements NearCacheStatistics {
         }
         long ofAnyKey = 0;
         for (var slot : names.slots()) {
-            if (invalidateName(slot.fingerprint(), slot.stamp())) {
+            if (invalidateName(slot)) {
                 ofAnyKey = Math.max(ofAnyKey, slot.stamp());
             }
         }
@@ -172,8 +177,10 @@ public final class LocalCache implements NearCacheStatistics {
     }
 
     /** Returns whether the name may stand for any inexact key. */
-    private boolean invalidateName(int name, long stamp) {
-        invalidate(name, stamp);
+    private boolean invalidateName(Slot slot) {
+        invalidate(slot);
+        int name = slot.fingerprint();
+        long stamp = slot.stamp();
         var hash = ownChanges.remove(name);
         if (hash != null) {
             invalidate(hash, stamp);
@@ -235,6 +242,14 @@ public final class LocalCache implements NearCacheStatistics {
         if (logged.add(fact)) {
             LOG.log(System.Logger.Level.WARNING, "cache '" + namespace + "' " + fact + ": " + reason);
         }
+    }
+
+    void limitWeight(long max) {
+        values.limitWeight(max);
+    }
+
+    long count(int fingerprint, long nowNanos) {
+        return values.count(fingerprint, nowNanos);
     }
 
     void limitAge(long millis) {

@@ -1,6 +1,7 @@
 package io.concord.jcache.local;
 
 import io.concord.core.model.Namespace;
+import io.concord.core.model.Tag;
 import io.concord.core.operation.Position;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
@@ -99,6 +100,13 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
             });
         }
         return admits;
+    }
+
+    /** Returns the number of this instance's values with a tag. */
+    public long count(Tag tag) {
+        return writers.keySet().stream()
+                .mapToLong(cache -> cache.count(tag.fingerprint(), connection.nanoTime()))
+                .sum();
     }
 
     /** Drops the values of all caches. */

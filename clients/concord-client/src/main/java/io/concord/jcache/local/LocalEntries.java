@@ -1,9 +1,12 @@
 package io.concord.jcache.local;
 
+import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
+
 import io.concord.core.model.Key;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.jcache.codec.HeapSize;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.jcache.management.CacheStatistics;
 import io.concord.jcache.operation.Caller;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +43,7 @@ public final class LocalEntries implements ResultStore {
     final LocalCache cache;
     final AtomicLong changes = new AtomicLong();
     final KeyVersions versions;
+    final DirectPuts directPuts;
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final LocalKeys keys;
@@ -55,6 +60,14 @@ public final class LocalEntries implements ResultStore {
         this.keys = shared.background().wiring().store().keys().ofLocalValues();
         this.setup = setup;
         this.servesStale = servesStale;
+        this.directPuts = new DirectPuts(setup, cache.changed, this::warnOfMutualEvictions);
+    }
+
+    private void warnOfMutualEvictions(String reason) {
+        shared.activity().problem("the instances evict each other with get and put; see the application's log");
+        cache.warnOnce(
+                "loads a key again and again with get and put, and each put evicts it in the other instances",
+                reason + ". Load with @Cacheable or get(key, loader), or set values=shared for this cache");
     }
 
     /** Returns false while the cluster is too old, so that the values are shared. */
@@ -64,6 +77,11 @@ public final class LocalEntries implements ResultStore {
 
     public LocalKeys keys() {
         return keys;
+    }
+
+    /** Returns the time by which values expire. A test can advance it. */
+    long clock() {
+        return connection.nanoTime();
     }
 
     public boolean isLeased() {
@@ -114,6 +132,10 @@ public final class LocalEntries implements ResultStore {
     }
 
     public LocalSlot slot(Object key, Caller caller, ResultState state) {
+        return slot(key, caller, state, false);
+    }
+
+    public LocalSlot slot(Object key, Caller caller, ResultState state, boolean mayBeLoad) {
         shared.requireOpen();
         var named = keys.name(shared.stored(Objects.requireNonNull(key, "key")));
         if (named.ambiguity() != null) {
@@ -123,7 +145,7 @@ public final class LocalEntries implements ResultStore {
                     isPrivate() ? "one has the class " + key.getClass().getName() : named.ambiguity());
         }
         versions.keysOf(named);
-        return new LocalSlot(this, state, key, named, caller);
+        return new LocalSlot(this, state, key, named, caller, mayBeLoad);
     }
 
     /** Returns the value in memory, valid or not. */
@@ -145,14 +167,39 @@ public final class LocalEntries implements ResultStore {
     public boolean replace(Object storedKey, int fingerprint, Object value, long stamp) {
         shared.requireOpen();
         long now = connection.nanoTime();
-        return store(entry(storedKey, value, null, new int[] {fingerprint}, stamp, now), true, now);
+        var entry = entry(storedKey, value, null, new int[] {fingerprint}, stamp, now);
+        return store(entry.weighing(weigh(storedKey, value, OptionalLong::empty)), true, now);
     }
 
     /** Returns whether the value is stored. */
-    boolean keep(LocalKeys.Named key, Object value, Tags tags, long stamp, boolean replacing) {
+    boolean keep(LocalKeys.Named key, LocalValue value, long stamp, boolean replacing) {
         long now = connection.nanoTime();
-        var entry = entry(key.key(), value, key.name(), fingerprints(key, tags), stamp, now);
-        return key.isUnchanged() && store(entry, replacing, now);
+        var entry = entry(key.key(), value.value(), key.name(), fingerprints(key, value.tags()), stamp, now);
+        if (value.digest() != NO_DIGEST) {
+            entry.digested(value.digest(), () -> directPuts.isIntact(key, value));
+        }
+        return key.isUnchanged() && store(entry.weighing(value.weight()), replacing, now);
+    }
+
+    /** Asks for the application's weight only if the cache has a limit. */
+    long weigh(Object key, Object value, Supplier<OptionalLong> ofApplication) {
+        long max = setup.localWeightMax();
+        if (max == Long.MAX_VALUE) {
+            return 0;
+        }
+        long weight = ofApplication.get().orElseGet(() -> HeapSize.of(key, value, max, this::warnOfUnknownSize));
+        if (weight < 0) {
+            throw new IllegalArgumentException(
+                    "the weigher has returned " + weight + "; a weight must not be negative");
+        }
+        if (weight > max) {
+            cache.warnOnce("does not keep some values", "each weighs more than its max-size of " + max);
+        }
+        return weight;
+    }
+
+    private void warnOfUnknownSize(Class<?> type) {
+        cache.warnOnce("can exceed its max-size", "the size of a " + type.getName() + " is unknown; set a weigher");
     }
 
     private LocalMap.Entry entry(
@@ -263,12 +310,17 @@ public final class LocalEntries implements ResultStore {
     public CompletionStage<Long> evictRow(
             Key name, long since, boolean isStrict, Supplier<CompletionStage<Long>> throughLog) {
         shared.requireOpen();
-        var check = new OwnChange.Check(new int[] {name.fingerprint()}, since, isStrict);
+        var check = new OwnChange.Check(new int[] {name.fingerprint()}, since, isStrict, NO_DIGEST);
         return evict(new Scope.One(name), check, stamp -> stamp, throughLog);
     }
 
     /** Evicts for the application, and counts that. Completes with whether there was a shared entry. */
     CompletionStage<Boolean> remove(Scope scope, Supplier<CompletionStage<Boolean>> throughLog) {
+        if (scope instanceof Scope.One one) {
+            directPuts.evicted(one.name().fingerprint());
+        } else {
+            directPuts.cleared();
+        }
         LongFunction<Boolean> counted = stamp -> {
             shared.activity().add(scope instanceof Scope.One ? Count.REMOVED : Count.CLEARS, 1);
             return false;

@@ -1,6 +1,7 @@
 package io.concord.jcache.local;
 
 import io.concord.core.model.Key;
+import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.near.EvictionOrder;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,8 @@ final class LocalMap {
     private final NavigableSet<Entry> byExpiry = new TreeSet<>((a, b) ->
             a.dueNanos == b.dueNanos ? Long.compare(a.number, b.number) : Long.signum(a.dueNanos - b.dueNanos));
     private final EvictionOrder<Entry> order = new EvictionOrder<>();
+    private long weightMax = Long.MAX_VALUE;
+    private long weight;
     private long puts;
     private long size;
     private long evictions;
@@ -57,6 +61,14 @@ final class LocalMap {
 
         private Object key;
         private long number;
+        private long weight;
+        private long digest;
+
+        /** Tests whether the value still has its digest. The application may have changed the object. */
+        private BooleanSupplier isIntact = () -> true;
+
+        /** Whether a put has spared this entry since that test. */
+        private volatile boolean isSpared;
         /** The expiry when the entry was last sorted. Reads may have postponed it since. */
         private long dueNanos;
 
@@ -86,6 +98,21 @@ final class LocalMap {
             this.ttlNanos = Math.min(ttlNanos, NEVER_NANOS);
             this.idleNanos = Math.min(idleNanos, NEVER_NANOS);
             this.usedNanos = nowNanos;
+        }
+
+        /** Call it before the put, like {@link #digested}. */
+        Entry weighing(long ownWeight) {
+            weight = ownWeight;
+            return this;
+        }
+
+        void digested(long ownDigest, BooleanSupplier stillHasIt) {
+            digest = ownDigest;
+            isIntact = stillHasIt;
+        }
+
+        long digest() {
+            return digest;
         }
 
         Object key() {
@@ -138,10 +165,15 @@ final class LocalMap {
         this.entriesMax = entriesMax;
     }
 
+    /** Call it before the first put. */
+    synchronized void limitWeight(long max) {
+        weightMax = max;
+    }
+
     /** Returns the entry, and counts that as a use. Returns null if it is absent or has expired. */
     @Nullable Entry get(Object key, long nowNanos) {
         var entry = byKey.get(key);
-        if (entry == null || !entry.isLive(nowNanos)) {
+        if (entry == null || !entry.isLive(nowNanos) || (entry.isSpared && !confirm(entry))) {
             return null;
         }
         entry.used();
@@ -151,8 +183,21 @@ final class LocalMap {
         return entry;
     }
 
+    private boolean confirm(Entry spared) {
+        if (spared.isIntact.getAsBoolean()) {
+            spared.isSpared = false;
+            return true;
+        }
+        synchronized (this) {
+            if (byKey.get(new SameKey(spared)) == spared) {
+                drop(spared);
+            }
+        }
+        return false;
+    }
+
     /**
-     * Stores an entry, and evicts another one if the map is full. Returns whether it was stored.
+     * Stores an entry, and removes others if the map is full. Returns whether it was stored.
      *
      * @param allowed receives the unexpired entry of the key, if any. No invalidation runs between this test and the put
      */
@@ -160,6 +205,7 @@ final class LocalMap {
         removeExpired(nowNanos, EXPIRIES_PER_PUT_MAX);
         var old = byKey.get(entry.key);
         if (entriesMax <= 0
+                || entry.weight > weightMax
                 || entry.key.hashCode() != entry.hash
                 || !allowed.test(old != null && old.isLive(nowNanos) ? old : null)) {
             return false;
@@ -173,7 +219,7 @@ final class LocalMap {
                 unlink(replaced);
             }
         }
-        if (size >= entriesMax) {
+        while (size >= entriesMax || weight > weightMax - entry.weight) {
             drop(order.victim());
             evictions++;
         }
@@ -188,14 +234,25 @@ final class LocalMap {
     }
 
     /** Removes the entries that have this fingerprint and a lower stamp. */
-    synchronized void invalidate(int fingerprint, long stamp) {
-        dropOlder(byFingerprint.getOrDefault(fingerprint, Set.of()), stamp);
+    void invalidate(int fingerprint, long stamp) {
+        invalidate(fingerprint, stamp, Slot.NO_DIGEST);
+    }
+
+    /** Like {@link #invalidate(int, long)}, but spares the entries with this digest. */
+    synchronized void invalidate(int fingerprint, long stamp, long digest) {
+        dropOlder(byFingerprint.getOrDefault(fingerprint, Set.of()), stamp, digest);
+    }
+
+    synchronized long count(int fingerprint, long nowNanos) {
+        return byFingerprint.getOrDefault(fingerprint, Set.of()).stream()
+                .filter(entry -> entry.isLive(nowNanos))
+                .count();
     }
 
     /** Removes the entries that have a lower stamp. */
     synchronized void invalidateAll(long stamp) {
         if (newestStamp >= stamp) {
-            dropOlder(byKey.values(), stamp);
+            dropOlder(byKey.values(), stamp, Slot.NO_DIGEST);
             return;
         }
         // A writer waits for this, and single removals from a large cache would take too long.
@@ -204,6 +261,7 @@ final class LocalMap {
         byExpiry.clear();
         order.clear();
         size = 0;
+        weight = 0;
         newestStamp = Long.MIN_VALUE;
     }
 
@@ -255,9 +313,11 @@ final class LocalMap {
         return expiries;
     }
 
-    private void dropOlder(Collection<Entry> entries, long stamp) {
+    private void dropOlder(Collection<Entry> entries, long stamp, long spared) {
         for (var entry : List.copyOf(entries)) {
-            if (entry.stamp < stamp) {
+            if (entry.stamp < stamp && spared != Slot.NO_DIGEST && entry.digest == spared) {
+                entry.isSpared = true;
+            } else if (entry.stamp < stamp) {
                 drop(entry);
             }
         }
@@ -276,6 +336,7 @@ final class LocalMap {
     private void link(Entry entry, long nowNanos) {
         entry.number = ++puts;
         size++;
+        weight += entry.weight;
         newestStamp = Math.max(newestStamp, entry.stamp);
         order.add(entry);
         for (int fingerprint : entry.fingerprints) {
@@ -298,6 +359,7 @@ final class LocalMap {
 
     private void unlink(Entry entry) {
         size--;
+        weight -= entry.weight;
         order.remove(entry);
         for (int fingerprint : entry.fingerprints) {
             var all = byFingerprint.getOrDefault(fingerprint, Set.of());

@@ -38,9 +38,9 @@ public record LocalSearch(LocalEntries entries, CacheActivity activity) {
 
     private LocalMatches typedAs(String typed) {
         var rows = new ArrayList<LocalMatches.Row>();
-        long since = entries.nanoTime();
+        long since = entries.clock();
         var each = entries.cache.live(since).iterator();
-        while (each.hasNext() && entries.nanoTime() - since < PATIENCE_NANOS) {
+        while (each.hasNext() && entries.clock() - since < PATIENCE_NANOS) {
             var entry = each.next();
             var name = name(entry);
             if (name.equals(typed) || key(entry, name).isTypedAs(typed)) {
@@ -64,7 +64,7 @@ public record LocalSearch(LocalEntries entries, CacheActivity activity) {
         var matches = new Matches<LocalMap.Entry>(query);
         var hasTag = tagged(query.tag());
         var hasSearchAsTag = tagged(query.search());
-        long since = entries.nanoTime();
+        long since = entries.clock();
         for (var each = entries.cache.live(since).iterator(); isComplete && each.hasNext() && !matches.isFull(); ) {
             var entry = each.next();
             var name = name(entry);
@@ -73,7 +73,7 @@ public record LocalSearch(LocalEntries entries, CacheActivity activity) {
                 matches.offer(
                         entry, key(entry, name), hasSearchAsTag.test(entry) ? List.of(query.search()) : List.of());
             }
-            isComplete = !each.hasNext() || entries.nanoTime() - since < PATIENCE_NANOS;
+            isComplete = !each.hasNext() || entries.clock() - since < PATIENCE_NANOS;
         }
         return new LocalMatches(
                 matches.best().stream().map(entry -> row(entry, query)).toList(), matches.hasMore(), !isComplete);

@@ -1,5 +1,7 @@
 package io.concord.jcache.local;
 
+import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
+
 import io.concord.core.model.Tags;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.jcache.operation.Caller;
@@ -18,8 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** One local value, as one call uses it. A call that finds the cluster too old continues with the shared entry. */
-public record LocalSlot(LocalEntries entries, ResultState state, Object key, LocalKeys.Named named, Caller caller)
+/**
+ * One local value, as one call uses it. A call that finds the cluster too old continues with the shared entry.
+ *
+ * @param mayBeLoad whether its puts are {@link DirectPuts}
+ */
+public record LocalSlot(
+        LocalEntries entries, ResultState state, Object key, LocalKeys.Named named, Caller caller, boolean mayBeLoad)
         implements Slot {
     @Override
     public Scope scope() {
@@ -72,7 +79,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     }
 
     private boolean isInvalidatedSince(long stamp, Tags tags) {
-        return entries.cache.refuses(entries.fingerprints(named, tags), stamp);
+        return entries.cache.refuses(entries.fingerprints(named, tags), stamp, NO_DIGEST);
     }
 
     @Override
@@ -104,21 +111,37 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         if (!entries.isLocal()) {
             return shared().fill(value, tags, stamp, replacing);
         }
-        var all = tags.isEmpty() ? Tags.NONE : Tags.of(tags);
-        return replacing
-                ? evict(all, stamp, new VersionStamps())
-                        .thenApply(evicted -> new FillResult(keep(value, all, evicted), null))
-                : CompletableFuture.completedFuture(
-                        new FillResult(entries.keep(named, value, all, stamp, false), null));
+        var weighed = weighed(value, tags);
+        if (!replacing) {
+            return CompletableFuture.completedFuture(new FillResult(entries.keep(named, weighed, stamp, false), null));
+        }
+        var own = digested(weighed);
+        return evict(own, stamp, new VersionStamps()).thenApply(evicted -> new FillResult(keep(own, evicted), null));
+    }
+
+    private LocalValue weighed(Object value, Set<String> tags) {
+        long weight = entries.weigh(key, value, () -> state.policy().weight(key, value));
+        return new LocalValue(value, tags.isEmpty() ? Tags.NONE : Tags.of(tags), weight, NO_DIGEST);
+    }
+
+    private LocalValue digested(LocalValue value) {
+        return mayBeLoad ? value.withDigest(DirectPuts.digestOf(named, value)) : value;
+    }
+
+    /** Call it before a put that {@link #mayBeLoad}. */
+    public void watchPut(Object value) {
+        if (state.isSettled(scope()) && entries.find(named.key()) == null) {
+            entries.directPuts.missing(named, value, entries.subscription.isDirect(), entries.clock());
+        }
     }
 
     /** Keeps the value with exactly the stamp of its eviction. A later stamp could hide another instance's change. */
     @Override
     public CompletionStage<?> put(Object value, Set<String> tags) {
-        var all = Tags.of(tags);
+        var own = digested(weighed(value, tags));
         long changes = entries.changes.get();
-        return evict(all, Held.ANY_TIME, new VersionStamps())
-                .<Object>thenApply(stamp -> keep(value, all, stamp))
+        return evict(own, Held.ANY_TIME, new VersionStamps())
+                .<Object>thenApply(stamp -> keep(own, stamp))
                 .exceptionallyCompose(failure -> {
                     if (entries.isLocal()) {
                         return CompletableFuture.failedFuture(failure);
@@ -131,9 +154,17 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     @Override
     public Held hold(Object value, Set<String> tags) {
-        var all = Tags.of(tags);
+        var weighed = weighed(value, tags);
         var own = new VersionStamps();
         return new Held() {
+            /** Gets its digest after the commit, because a flush can still change an entity. */
+            private volatile LocalValue sent = weighed;
+
+            @Override
+            public boolean mayBeLoad() {
+                return mayBeLoad;
+            }
+
             @Override
             public Set<String> tags() {
                 return tags;
@@ -146,13 +177,14 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
             @Override
             public CompletionStage<Boolean> isUnchangedSince(long stamp) {
-                return entries.whenValid().thenApply(valid -> valid && !isInvalidatedSince(stamp, all));
+                return entries.whenValid().thenApply(valid -> valid && !isInvalidatedSince(stamp, weighed.tags()));
             }
 
             @Override
             public CompletionStage<Long> evict(long since) {
+                sent = digested(weighed);
                 return LocalSlot.this
-                        .evict(all, since, own)
+                        .evict(sent, since, own)
                         .exceptionallyCompose(failure -> entries.isLocal()
                                 ? CompletableFuture.failedFuture(failure)
                                 : remove().thenApply(found -> CHANGED));
@@ -160,7 +192,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
             @Override
             public CompletionStage<?> store(long stamp) {
-                return CompletableFuture.completedFuture(keep(value, all, stamp));
+                return CompletableFuture.completedFuture(keep(sent, stamp));
             }
         };
     }
@@ -175,9 +207,9 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
     }
 
     /** See {@link Held#evict}. */
-    private CompletionStage<Long> evict(Tags tags, long since, VersionStamps own) {
-        var check = new OwnChange.Check(entries.fingerprints(named, tags), since, false);
-        return entries.evict(scope(), check, stamp -> stamp, () -> evictThroughLog(tags, since, own));
+    private CompletionStage<Long> evict(LocalValue value, long since, VersionStamps own) {
+        var check = new OwnChange.Check(entries.fingerprints(named, value.tags()), since, false, value.digest());
+        return entries.evict(scope(), check, stamp -> stamp, () -> evictThroughLog(value.tags(), since, own));
     }
 
     private CompletionStage<Long> evictThroughLog(Tags tags, long since, VersionStamps own) {
@@ -205,11 +237,15 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
 
     /** Stores a loaded value instead of an older one, unless the key was invalidated after the stamp. */
     public boolean replace(Object value, long stamp) {
-        return entries.keep(named, value, Tags.NONE, stamp, true);
+        return entries.keep(named, weighed(value, Set.of()), stamp, true);
     }
 
-    private boolean keep(Object value, Tags tags, long stamp) {
-        return stamp != Held.CHANGED && entries.keep(named, value, tags, stamp, true);
+    private boolean keep(LocalValue value, long stamp) {
+        boolean kept = stamp != Held.CHANGED && entries.keep(named, value, stamp, true);
+        if (kept && mayBeLoad) {
+            entries.directPuts.stored(named, value.digest(), entries.clock());
+        }
+        return kept;
     }
 
     /** Stores the value unless this instance has one. Only after {@link LocalEntries#whenValid}. */
@@ -217,7 +253,7 @@ public record LocalSlot(LocalEntries entries, ResultState state, Object key, Loc
         entries.cache.warnOnce(
                 "has local values, so putIfAbsent is atomic only within each instance",
                 "use values=shared if instances must agree");
-        boolean stored = entries.keep(named, value, Tags.of(tags), entries.stamp(), false);
+        boolean stored = entries.keep(named, weighed(value, tags), entries.stamp(), false);
         return new FillResult(stored, stored ? null : entries.find(named.key()));
     }
 

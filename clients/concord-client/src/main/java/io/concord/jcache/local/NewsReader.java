@@ -214,7 +214,7 @@ final class NewsReader {
         var slots = new ArrayList<Invalidated.Slot>(all.slots().size());
         for (var slot : all.slots()) {
             if (slot.stamp() > seen) {
-                slots.add(new Invalidated.Slot(slot.fingerprint(), convert.applyAsLong(slot.stamp())));
+                slots.add(new Invalidated.Slot(slot.fingerprint(), convert.applyAsLong(slot.stamp()), slot.digest()));
             }
         }
         return new Invalidated(all.all() > seen ? convert.applyAsLong(all.all()) : 0, slots);

@@ -5,7 +5,6 @@ import io.concord.core.operation.Notice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,21 +14,33 @@ final class NoticeKeys {
     /** For more keys of a cache, the other instances drop all. */
     private static final int NAMES_MAX = 4_096;
 
-    /** An empty set stands for all keys. */
-    private final Map<LocalCache, Set<Integer>> byCache = new LinkedHashMap<>();
+    /** The digest of each name. An empty map stands for all keys. */
+    private final Map<LocalCache, Map<Integer, Long>> byCache = new LinkedHashMap<>();
 
     /** @param names empty for all keys */
     void add(LocalCache cache, Collection<Integer> names) {
+        add(cache, names, Invalidated.Slot.NO_DIGEST);
+    }
+
+    /** @param digest belongs to the first name. A name that is added with two digests has none */
+    void add(LocalCache cache, Collection<Integer> names, long digest) {
         var known = byCache.get(cache);
         if (known == null || names.isEmpty()) {
-            byCache.put(cache, new LinkedHashSet<>(names));
-        } else if (!known.isEmpty()) {
-            known.addAll(names);
+            known = new LinkedHashMap<>();
+            byCache.put(cache, known);
+        } else if (known.isEmpty()) {
+            return;
+        }
+        long next = digest;
+        for (int name : names) {
+            known.merge(name, next, (one, other) -> one.equals(other) ? one : Invalidated.Slot.NO_DIGEST);
+            next = Invalidated.Slot.NO_DIGEST;
         }
     }
 
+    /** Leaves out their digests. */
     void addAll(NoticeKeys others) {
-        others.byCache.forEach(this::add);
+        others.byCache.forEach((cache, names) -> add(cache, names.keySet()));
     }
 
     Set<LocalCache> caches() {
@@ -39,9 +50,11 @@ final class NoticeKeys {
     List<Notice.Part> parts() {
         var parts = new ArrayList<Notice.Part>(byCache.size());
         for (var cache : byCache.entrySet()) {
-            var names = cache.getValue();
+            var names = cache.getValue().size() > NAMES_MAX ? Map.<Integer, Long>of() : cache.getValue();
             parts.add(new Notice.Part(
-                    cache.getKey().namespace(), names.size() > NAMES_MAX ? List.of() : List.copyOf(names)));
+                    cache.getKey().namespace(),
+                    List.copyOf(names.keySet()),
+                    Invalidated.Slot.trimmed(List.copyOf(names.values()))));
         }
         return parts;
     }
@@ -49,7 +62,7 @@ final class NoticeKeys {
     /** Keeps this instance from storing the keys. The result undoes that. */
     Runnable block() {
         var blocked = new LinkedHashMap<LocalCache, Set<Long>>();
-        byCache.forEach((cache, names) -> blocked.put(cache, cache.announced(names)));
+        byCache.forEach((cache, names) -> blocked.put(cache, cache.announced(names.keySet())));
         blocked.forEach((cache, keys) -> cache.changed.addOwn(keys));
         return () -> blocked.forEach((cache, keys) -> cache.changed.removeOwn(keys));
     }
@@ -58,9 +71,7 @@ final class NoticeKeys {
     void invalidate(long tick) {
         for (var entry : byCache.entrySet()) {
             var slots = new ArrayList<Invalidated.Slot>(entry.getValue().size());
-            for (int name : entry.getValue()) {
-                slots.add(new Invalidated.Slot(name, tick));
-            }
+            entry.getValue().forEach((name, digest) -> slots.add(new Invalidated.Slot(name, tick, digest)));
             entry.getKey().cursor.ownTick = tick;
             entry.getKey().invalidate(new Invalidated(slots.isEmpty() ? tick : 0, slots));
         }

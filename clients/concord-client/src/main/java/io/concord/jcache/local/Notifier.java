@@ -69,7 +69,7 @@ final class Notifier implements Relay {
 
     private CompletionStage<Boolean> send(List<OwnChange> changes, List<Announcement> announcements) {
         var keys = new NoticeKeys();
-        changes.forEach(change -> keys.add(change.cache, change.names));
+        changes.forEach(change -> keys.add(change.cache, change.names, change.check.digest()));
         var ended = new ArrayList<Announced>();
         for (var one : announcements) {
             if (one instanceof Announced announced && open.remove(announced)) {

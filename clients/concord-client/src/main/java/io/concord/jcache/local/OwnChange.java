@@ -1,5 +1,6 @@
 package io.concord.jcache.local;
 
+import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.result.ResultStore.Put;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,11 +25,12 @@ final class OwnChange {
      *
      * @param since none of the fingerprints may have changed after this stamp
      * @param isStrict whether the result must include each change that has reached the leader before this one
+     * @param digest of the value, if other instances may keep an equal one
      */
     // Justification: checks are never compared.
     @SuppressWarnings("ArrayRecordComponent")
-    record Check(int[] fingerprints, long since, boolean isStrict) {
-        static final Check NONE = new Check(new int[0], Put.ANY_TIME, false);
+    record Check(int[] fingerprints, long since, boolean isStrict, long digest) {
+        static final Check NONE = new Check(new int[0], Put.ANY_TIME, false, Slot.NO_DIGEST);
     }
 
     OwnChange(LocalCache cache, List<Integer> names, Check check) {
@@ -39,12 +41,14 @@ final class OwnChange {
 
     /** Call it before the cache records this change. */
     void takeStamp(long tick) {
-        stamp = check.since() != Put.ANY_TIME && cache.refuses(check.fingerprints(), check.since())
+        stamp = check.since() != Put.ANY_TIME && cache.refuses(check.fingerprints(), check.since(), check.digest())
                 ? Put.CHANGED
                 : tick;
     }
 
     long stamp() {
-        return check.isStrict() && cache.isChangedSince(check.fingerprints(), stamp) ? Put.CHANGED : stamp;
+        return check.isStrict() && cache.isChangedSince(check.fingerprints(), stamp, check.digest())
+                ? Put.CHANGED
+                : stamp;
     }
 }

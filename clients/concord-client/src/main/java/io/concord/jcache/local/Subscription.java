@@ -46,6 +46,7 @@ public final class Subscription implements AutoCloseable {
         this.connection = all.subscriber.connection;
         this.opening = opening;
         this.cache = all.open(namespace, setup.localEntriesMax());
+        cache.limitWeight(setup.localWeightMax());
     }
 
     public LocalCache cache() {

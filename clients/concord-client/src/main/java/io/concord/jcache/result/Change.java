@@ -93,7 +93,13 @@ public final class Change {
     /** Takes the place of the first eviction. */
     synchronized Relay.Expected announced() {
         stamp = stamp == Put.ANY_TIME ? cache.store.stamp() : stamp;
-        return new Relay.Expected(cache.store, scope, true);
+        return new Relay.Expected(cache.store, scope, isCertain());
+    }
+
+    /** Returns whether the other instances will lose their values, so that the announcement can take them now. */
+    boolean isCertain() {
+        var put = value;
+        return put == null || !put.mayBeLoad();
     }
 
     /** Completes with whether the application's removal has found an entry. */

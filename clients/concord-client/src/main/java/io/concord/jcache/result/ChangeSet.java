@@ -241,7 +241,8 @@ public final class ChangeSet implements CacheTransaction.Changes {
             unsent = changes.values().stream().filter(change -> !change.isSent).toList();
             changes.values().stream()
                     .filter(change -> change.isSent && change.isDirect() && !change.cache.policy.isOffline())
-                    .forEach(change -> expected.add(new Delivery.Expectation(change.cache, change.scope, true)));
+                    .forEach(change ->
+                            expected.add(new Delivery.Expectation(change.cache, change.scope, change.isCertain())));
         }
         sendFirst(unsent);
     }

@@ -68,7 +68,7 @@ public record ResultCall(ResultState cache, CallContext call) {
     }
 
     /** Returns the stamp with which a load is stored that has missed at this one. */
-    long aged(long stamp) {
+    public long aged(long stamp) {
         var oldest = call.oldestData();
         return stamp == 0 || oldest.isEmpty() || !cache.has(Safeguard.STAMP_OF_OLDEST_DATA)
                 ? stamp
@@ -131,7 +131,9 @@ public record ResultCall(ResultState cache, CallContext call) {
     public CompletionStage<?> fillOrEvict(Slot slot, Object value, long missStamp) {
         var transaction = call.transaction();
         long stamp = aged(missStamp);
-        if (ownState(slot).isChanged() || hasFailed(transaction)) {
+        // Before the commit, other instances would load the old row again.
+        boolean waits = slot.mayBeLoad() && transaction != null && transaction.defers();
+        if (waits || ownState(slot).isChanged() || hasFailed(transaction)) {
             return put(slot, value, Set.of(), stamp);
         }
         removeAtRollback(transaction, slot);

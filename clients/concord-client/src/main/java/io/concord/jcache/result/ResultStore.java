@@ -99,6 +99,11 @@ public interface ResultStore extends Relay.Store {
             return true;
         }
 
+        /** Returns whether other instances keep a value that equals the one of a put. */
+        default boolean mayBeLoad() {
+            return false;
+        }
+
         /** Returns whether a read would find a local value. */
         default boolean isInMemory() {
             return false;
@@ -174,6 +179,11 @@ public interface ResultStore extends Relay.Store {
         long ANY_TIME = -1;
 
         long CHANGED = 0;
+
+        /** See {@link Slot#mayBeLoad}. */
+        default boolean mayBeLoad() {
+            return false;
+        }
 
         /** Evicts the key everywhere. Completes with the stamp of that eviction, or {@link #CHANGED} if it was not the first since. */
         CompletionStage<Long> evict(long since);

@@ -30,6 +30,11 @@ public record CacheSetup(
         return policy.getClass() == EternalExpiryPolicy.class;
     }
 
+    /** Returns the limit of the weight of local values in this instance; {@link Long#MAX_VALUE} for none. */
+    public long localWeightMax() {
+        return eviction.maxBytes().filter(limit -> limit > 0).orElse(Long.MAX_VALUE);
+    }
+
     /** Returns the time to live of a new entry, which may be zero; empty if it never expires. */
     public Optional<Duration> timeToLive() {
         return finite(expiry.getExpiryForCreation());

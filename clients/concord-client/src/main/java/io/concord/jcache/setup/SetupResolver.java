@@ -2,6 +2,7 @@ package io.concord.jcache.setup;
 
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.client.InstanceReport.Setting;
+import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
@@ -167,9 +168,6 @@ public final class SetupResolver {
     private void warnOfLocalLimit(CacheSetup setup) {
         var reason =
                 "each instance keeps up to " + setup.localEntriesMax() + " local values; change that with max-entries";
-        if (setup.eviction().maxBytes().orElse(0L) > 0) {
-            ignored("max-size", reason);
-        }
         if (!setup.eviction().evictable().orElse(true)) {
             ignored("evictable=false", reason);
         }
@@ -191,11 +189,12 @@ public final class SetupResolver {
     public void noteDirectUse() {
         if (!usedDirectly) {
             usedDirectly = true;
-            noteShared();
             if (isLocal()) {
-                warn(
-                        "cache '" + name
-                                + "' is used through the JCache interface, where its values stay shared: values=local applies to Spring's caches, CDI's annotations and Hibernate");
+                warn("cache '" + name + "' is used through the JCache interface, where its values stay shared"
+                        + (isPrivate() ? " and visible" : "")
+                        + ": values=local applies to Spring's caches, CDI's annotations and Hibernate");
+            } else {
+                noteShared();
             }
         }
     }
@@ -233,7 +232,7 @@ public final class SetupResolver {
                         ? described(
                                 "max-entries",
                                 setup.localEntriesMax() + " in each instance",
-                                client.maxEntries().containsKey(name),
+                                ofCache(client.maxEntries()).isPresent(),
                                 setup.localEntriesMax() == NearSettings.STANDARD.entriesMax()
                                         && ofFramework.maxEntries().isEmpty())
                         : described(
@@ -241,6 +240,13 @@ public final class SetupResolver {
                                 word(setup.nearCache()),
                                 false,
                                 setup.nearCache() == NearSettings.Mode.OFF));
+        if (isLocal && setup.localWeightMax() != Long.MAX_VALUE) {
+            all.add(described(
+                    "max-size",
+                    setup.localWeightMax() + " in each instance",
+                    ofCache(client.maxBytes()).isPresent(),
+                    false));
+        }
         if (isLocal && setup.isPrivate()) {
             all.add(described(Setting.CONTENTS, "private", false, false));
         }
@@ -254,7 +260,8 @@ public final class SetupResolver {
 
     /** Names no key: the starter translates its own properties into these, so the application may not contain that key. */
     private Setting described(String setting, Enum<?> value, Enum<?> standard, CacheOptions.Choice choice) {
-        boolean isChosen = choice.ofCaches().containsKey(name) || choice.ofAll().isPresent();
+        boolean isChosen =
+                ofCache(choice.ofCaches()).isPresent() || choice.ofAll().isPresent();
         return described(setting, word(value), false, value == standard && !isChosen);
     }
 
@@ -272,7 +279,7 @@ public final class SetupResolver {
     }
 
     private <T> Optional<T> ofCache(Map<String, T> byName) {
-        return Optional.ofNullable(byName.get(name));
+        return CachePatterns.find(byName, name);
     }
 
     private void ignored(String setting, String reason) {

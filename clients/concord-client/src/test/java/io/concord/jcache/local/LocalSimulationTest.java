@@ -36,6 +36,8 @@ class LocalSimulationTest {
         /** An instance with shared values keeps the caches in the log. */
         LOGGED,
         DIRECT,
+        /** Like {@link #DIRECT}, and each load is a put. */
+        BY_HAND,
         /** An instance with shared values starts later. */
         LEAVING
     }
@@ -121,13 +123,14 @@ class LocalSimulationTest {
         var world = new World(seed, bug);
         var application =
                 new SimulatedApplication(world, setup == Setup.LEVEL_4 ? FormatLevel.FOURTH : FormatLevel.FIFTH);
+        application.loadsByHand = setup == Setup.BY_HAND;
         var readers = Stream.generate(() -> application.new Instance(Values.LOCAL, safeguards))
                 .limit(1L + world.random.nextInt(3))
                 .toList();
         var shared = application.new Instance(Values.SHARED, safeguards);
         long sharedFrom = switch (setup) {
             case LEVEL_4, LOGGED -> 0;
-            case DIRECT -> Long.MAX_VALUE;
+            case DIRECT, BY_HAND -> Long.MAX_VALUE;
             case LEAVING -> world.random.nextInt(8_000);
         };
         var kinds = List.of(Change.values()).subList(0, setup == Setup.LEVEL_4 ? 5 : Change.values().length);

@@ -71,6 +71,9 @@ final class SimulatedApplication {
         BUSY_TRANSACTION
     }
 
+    /** Whether the instances load with get and put, so that their puts have digests. */
+    boolean loadsByHand;
+
     private record Load(long stamp, CompletableFuture<Object> value) {}
 
     private record Policy(Values values) implements ResultPolicy {
@@ -159,12 +162,19 @@ final class SimulatedApplication {
                 return found != null
                         ? CompletableFuture.completedFuture(found)
                         : load(row, stamp)
-                                .thenCompose(value -> results.fill(
-                                                row.key,
+                                .thenCompose(value -> store(
+                                                results,
+                                                row,
                                                 value,
                                                 world.has(Bug.STAMP_AFTER_LOAD) ? results.stamp() : stamp)
                                         .thenApply(filled -> value));
             });
+        }
+
+        private CompletionStage<?> store(CachedResults results, Row row, Object value, long stamp) {
+            return loadsByHand
+                    ? results.forDirectPuts().fillOrEvict(row.key, value, stamp)
+                    : results.fill(row.key, value, stamp);
         }
 
         private CompletionStage<Object> getSynchronized(Row row, CachedResults results) {
@@ -246,7 +256,7 @@ final class SimulatedApplication {
                 return ended;
             }
             long version = ++row.version;
-            var results = results(row);
+            var results = loadsByHand ? results(row).forDirectPuts() : results(row);
             row.lockedBy =
                     change == Change.PUT || (change == Change.FILL_OR_EVICT && values == Values.SHARED) ? version : 0;
             CompletionStage<?> sent = switch (change) {

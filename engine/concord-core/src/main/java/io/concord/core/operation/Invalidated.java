@@ -29,8 +29,33 @@ public record Invalidated(long all, List<Slot> slots, long maxAgeMillis) {
         this(all, slots, 0);
     }
 
-    /** The invalidation of all keys and tags with a fingerprint. */
-    public record Slot(int fingerprint, long stamp) {}
+    /**
+     * The invalidation of all keys and tags with a fingerprint.
+     *
+     * @param digest of the value that a put stores. An instance keeps its own value if that has the same digest
+     */
+    public record Slot(int fingerprint, long stamp, long digest) {
+        /** Equals the digest of no value. */
+        public static final long NO_DIGEST = 0;
+
+        public Slot(int fingerprint, long stamp) {
+            this(fingerprint, stamp, NO_DIGEST);
+        }
+
+        /** Returns an element of a list that leaves out the missing digests at its end. */
+        public static long digestAt(List<Long> digests, int index) {
+            return index < digests.size() ? digests.get(index) : NO_DIGEST;
+        }
+
+        /** Returns the shortest list for {@link #digestAt}. */
+        public static List<Long> trimmed(List<Long> digests) {
+            int end = digests.size();
+            while (end > 0 && digests.get(end - 1) == NO_DIGEST) {
+                end--;
+            }
+            return digests.subList(0, end);
+        }
+    }
 
     public boolean isEmpty() {
         return all == 0 && slots.isEmpty();

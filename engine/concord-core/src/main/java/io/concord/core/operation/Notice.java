@@ -22,10 +22,19 @@ public record Notice(long announcement, List<Part> evicted, List<Part> will) {
         will = List.copyOf(will);
     }
 
-    /** Keys of one cache; without fingerprints, all of them. */
-    public record Part(Namespace namespace, List<Integer> fingerprints) {
+    /**
+     * Keys of one cache; without fingerprints, all of them.
+     *
+     * @param digests in the order of the fingerprints; see {@link Invalidated.Slot#digestAt}
+     */
+    public record Part(Namespace namespace, List<Integer> fingerprints, List<Long> digests) {
         public Part {
             fingerprints = List.copyOf(fingerprints);
+            digests = List.copyOf(digests);
+        }
+
+        public Part(Namespace namespace, List<Integer> fingerprints) {
+            this(namespace, fingerprints, List.of());
         }
 
         public boolean isClear() {

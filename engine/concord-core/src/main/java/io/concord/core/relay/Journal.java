@@ -19,7 +19,7 @@ final class Journal {
     /** The number that stands for all notices of earlier leaders. */
     static final long EARLIER = 1;
 
-    /** Counts fingerprints and caches. That is at most about 10 MB. */
+    /** Counts fingerprints, digests and caches. That is at most about 10 MB. */
     private static final int SIZE_MAX = 65_536;
 
     private static final int SLOTS_MAX = Subscriptions.SLOTS_MAX;
@@ -48,7 +48,7 @@ final class Journal {
     static int sizeOf(List<Notice.Part> parts) {
         int size = 1;
         for (var part : parts) {
-            size += 1 + part.fingerprints().size();
+            size += 1 + part.fingerprints().size() + part.digests().size();
         }
         return size;
     }
@@ -116,7 +116,10 @@ final class Journal {
                 all = Math.max(all, number);
                 return 0;
             }
-            part.fingerprints().forEach(fingerprint -> slots.add(new Invalidated.Slot(fingerprint, number)));
+            for (int i = 0; i < part.fingerprints().size(); i++) {
+                slots.add(new Invalidated.Slot(
+                        part.fingerprints().get(i), number, Invalidated.Slot.digestAt(part.digests(), i)));
+            }
             return part.fingerprints().size();
         }
 

@@ -27,7 +27,8 @@ import org.springframework.util.unit.DataSize;
  *     failures are logged.
  * @param evictable Whether a full cache evicts entries. By default, a new or empty cache does, and so does one with a limit.
  * @param maxEntries Limit of the number of entries. 0 removes the limit. The operator's limit overrides it.
- * @param maxSize Limit of the total size of keys and values, such as '64MB'. 0 removes the limit. The operator's limit overrides it.
+ * @param maxSize Limit of the total size of keys and values, such as '64MB'; for local values, of their weight in
+ *     each instance. 0 removes the limit. The operator's limit overrides it.
  * @param nearCache Whether reads may use values in the application's memory: 'off', 'validated', 'bounded' or 'coherent'. For
  *     the defaults, 'concord.client.near-cache' overrides it.
  * @param shareValues Whether hits in memory return the same object even if it is mutable. Only for single caches.
@@ -36,6 +37,8 @@ import org.springframework.util.unit.DataSize;
  * @param values Whether values are in the cluster ('shared', the default) or stay in each instance ('local'). For the defaults,
  *     'concord.client.values' overrides it.
  * @param contents Whether callers that may read the cache can look at its local keys and values: 'visible' (default) or 'private'.
+ * @param verify Share of the hits, from 0 (default) to 1, for which the method runs as well. Wrong values are logged and evicted. The
+ *     method must have no side effects.
  */
 public record CacheEntryProperties(
         @Nullable Duration timeToLive,
@@ -52,11 +55,12 @@ public record CacheEntryProperties(
         @Nullable Boolean shareValues,
         @Nullable Duration timeToIdle,
         @Nullable Values values,
-        @Nullable String contents) {
+        @Nullable String contents,
+        @Nullable Double verify) {
     @ConstructorBinding
     public CacheEntryProperties {}
 
-    /** Creates settings that take {@code contents} from the defaults. */
+    /** Creates settings that take {@code contents} and {@code verify} from the defaults. */
     public CacheEntryProperties(
             @Nullable Duration timeToLive,
             @Nullable String keyPrefix,
@@ -87,6 +91,7 @@ public record CacheEntryProperties(
                 shareValues,
                 timeToIdle,
                 values,
+                null,
                 null);
     }
 
@@ -191,6 +196,7 @@ public record CacheEntryProperties(
         settings = changed(settings, property + ".evictable", evictable, CacheSettings::withEvictable);
         settings = changed(settings, property + ".max-entries", maxEntries, CacheSettings::withMaxEntries);
         settings = changed(settings, property + ".max-size", maxSize, CacheSettings::withMaxSize);
+        settings = changed(settings, property + ".verify", verify, CacheSettings::withVerify);
         return new CacheSettings(
                 settings.timeToLive(),
                 settings.keyPrefix(),
@@ -202,7 +208,8 @@ public record CacheEntryProperties(
                 settings.eviction(),
                 settings.readsRenew(),
                 settings.values(),
-                settings.onUnavailableSet());
+                settings.onUnavailableSet(),
+                settings.verify());
     }
 
     /** Changes one setting. If the value is refused, the exception names its property. */

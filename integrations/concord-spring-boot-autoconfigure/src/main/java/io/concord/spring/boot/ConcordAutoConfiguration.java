@@ -15,14 +15,16 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 
 /**
- * Configures a {@link ConcordCacheManager} if the application has enabled caching, has no cache manager or cache resolver of its
- * own, and does not set {@code spring.cache.type}. Runs before Boot's own cache configuration, which then backs off.
+ * Configures a {@link ConcordCacheManager} if the application has enabled caching, and does not set {@code spring.cache.type}. An
+ * application with a cache manager or cache resolver of its own gets one only if it injects it. Runs before Boot's own cache
+ * configuration, which then backs off.
  */
 @AutoConfiguration(
         beforeName = {
@@ -32,8 +34,7 @@ import org.springframework.core.io.ResourceLoader;
         after = ConcordConnectionAutoConfiguration.class)
 @ConditionalOnClass({CacheManager.class, ConcordCacheManager.class})
 @ConditionalOnBean(CacheAspectSupport.class)
-@ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
-@Conditional(OnUnsetCacheType.class)
+@Conditional({OnUnsetCacheType.class, OnManagerWanted.class})
 @EnableConfigurationProperties(ConcordCacheProperties.class)
 @Import({BootCustomizers.OfBoot4.class, BootCustomizers.OfBoot3.class})
 public final class ConcordAutoConfiguration {
@@ -45,12 +46,14 @@ public final class ConcordAutoConfiguration {
             ResourceLoader resources) {
         var builder = ConcordCacheManager.builder(null, connection.ofCaches());
         var names = Binder.get(environment).bind("spring.cache.cache-names", Bindable.listOf(String.class));
-        properties.applyTo(builder, names.orElseGet(List::of));
+        var named = CacheNames.needBrackets(environment) ? ConcordCacheProperties.in(environment) : properties;
+        named.applyTo(builder, names.orElseGet(List::of));
         var loader = resources.getClassLoader();
         return loader == null ? builder : builder.classLoader(loader);
     }
 
     @Bean
+    @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
     ConcordCacheManager cacheManager(
             ConcordCacheManagerBuilder builder,
             ObjectProvider<ConcordCacheManagerBuilderCustomizer> builderCustomizers,
@@ -59,6 +62,17 @@ public final class ConcordAutoConfiguration {
         var manager = builder.build();
         customizers.ifAvailable(boot -> boot.customize(manager));
         return manager;
+    }
+
+    /** The manager behind the application's own, which stays the one of {@code @Cacheable}. */
+    @Bean
+    @Fallback
+    @ConditionalOnMissingBean
+    ConcordCacheManager concordCacheManager(
+            ConcordCacheManagerBuilder builder,
+            ObjectProvider<ConcordCacheManagerBuilderCustomizer> builderCustomizers,
+            ObjectProvider<BootCustomizers> customizers) {
+        return cacheManager(builder, builderCustomizers, customizers);
     }
 
     /** The manager behind Spring's caches, which closes it. */

@@ -93,6 +93,10 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
                 .tags(tags)
                 .description("Results that the cache " + name + " could not store")
                 .register(registry);
+        FunctionCounter.builder("cache.wrong.hits", cache, ConcordSpringCache::getWrongHits)
+                .tags(tags)
+                .description("Values of the cache " + name + " that verify has found to be wrong")
+                .register(registry);
         FunctionCounter.builder("cache.unsupported.keys", cache, ConcordSpringCache::getUnsupportedKeys)
                 .tags(tags)
                 .description(

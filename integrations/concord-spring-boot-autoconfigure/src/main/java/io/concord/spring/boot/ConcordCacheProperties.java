@@ -1,16 +1,16 @@
 package io.concord.spring.boot;
 
+import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManagerBuilder;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
  * spring.cache.cache-names}.
  *
  * @param defaults Settings of all caches, unless a cache overrides them.
- * @param caches Settings of single caches by name, which override the defaults.
+ * @param caches Settings of single caches by name, which override the defaults. In a name, '*' stands for any text.
  * @param createOnMissing Whether to create unnamed caches on first use. By default, true unless 'spring.cache.cache-names' is
  *     set.
  * @param transactionAware Whether to delay put, evict and clear within a Spring transaction until it has committed.
@@ -67,7 +67,14 @@ public record ConcordCacheProperties(
     void applyTo(ConcordCacheManagerBuilder builder, List<String> names) {
         var all = defaults.over(CacheSettings.DEFAULTS, PREFIX + ".defaults");
         builder.cacheDefaults(all).initialCacheNames(new LinkedHashSet<>(names));
-        caches.forEach((name, own) -> builder.withCache(name, own.over(all, PREFIX + ".caches." + name)));
+        caches.forEach((name, own) -> {
+            var settings = settingsOf(name, all);
+            if (CachePatterns.isPattern(name)) {
+                builder.withCaches(name, before -> own.over(before, PREFIX + ".caches." + name));
+            } else {
+                builder.withCache(name, settings);
+            }
+        });
         // As with Boot's other cache managers, a list of names is complete unless the application says otherwise.
         if (createOnMissing == null ? !names.isEmpty() : !createOnMissing) {
             builder.disableCreateOnMissingCache();
@@ -84,15 +91,22 @@ public record ConcordCacheProperties(
     }
 
     static ConcordCacheProperties in(Environment environment) {
-        return Binder.get(environment).bindOrCreate(PREFIX, ConcordCacheProperties.class);
+        return CacheNames.binder(environment).bindOrCreate(PREFIX, ConcordCacheProperties.class);
+    }
+
+    private CacheSettings settingsOf(String cache, CacheSettings all) {
+        var settings = all;
+        for (var name : CachePatterns.matching(caches.keySet(), cache)) {
+            settings = Objects.requireNonNull(caches.get(name)).over(settings, PREFIX + ".caches." + name);
+        }
+        return settings;
     }
 
     /** Gives expiry, sizes and {@code on-unavailable} to the caches of a JCache manager. */
     void configure(ConcordCaches manager) {
         var all = defaults.over(CacheSettings.DEFAULTS, PREFIX + ".defaults");
-        var single = new HashMap<String, CacheSettings>();
-        caches.forEach((name, own) -> single.put(name, own.over(all, PREFIX + ".caches." + name)));
-        manager.configureCaches(
-                cache -> single.getOrDefault(cache.getName(), all).applyTo(cache));
+        // An invalid value must stop the start, before its cache is used.
+        caches.keySet().forEach(name -> settingsOf(name, all));
+        manager.configureCaches(cache -> settingsOf(cache.getName(), all).applyTo(cache));
     }
 }

@@ -47,6 +47,7 @@ public final class ConcordConnectionAutoConfiguration {
 
     @Bean
     static IgnoredSettings concordIgnoredSettings(Environment environment) {
+        CacheNames.check(environment);
         return new IgnoredSettings(environment);
     }
 

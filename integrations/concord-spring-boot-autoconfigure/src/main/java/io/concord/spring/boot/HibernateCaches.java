@@ -2,14 +2,18 @@ package io.concord.spring.boot;
 
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.cache.CacheManager;
 import javax.cache.Caching;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.ClassUtils;
 
 /** Gives Hibernate a JCache manager with the starter's connection, unless the application has chosen another cache for it. */
 record HibernateCaches(BeanFactory beans) {
@@ -20,6 +24,8 @@ record HibernateCaches(BeanFactory beans) {
     static final String CLASSES = ";org.hibernate.cache.**;org.hibernate.query.internal.*";
 
     private static final String JCACHE = "hibernate.javax.cache.";
+    private static final String FACTORY = "hibernate.cache.region.factory_class";
+    private static final String OF_CONCORD = "io.concord.jcache.hibernate.ConcordRegionFactory";
 
     /** Implements Boot's {@code HibernatePropertiesCustomizer}, which has this name. */
     @SuppressWarnings("unchecked")
@@ -31,16 +37,49 @@ record HibernateCaches(BeanFactory beans) {
     }
 
     void customize(Map<String, Object> settings) {
-        if (needsManager(settings) && isForStarter(settings.get(JCACHE + "provider"))) {
+        if (needsManager(settings)
+                && isJCache(settings.get(FACTORY), settings.containsKey(JCACHE + "provider"))
+                && isForStarter(settings.get(JCACHE + "provider"))) {
             settings.put(JCACHE + "cache_manager", manager());
             settings.putIfAbsent(JCACHE + "missing_cache_strategy", "create");
         }
     }
 
+    /** Returns whether the region factory is meant for the starter's manager. Refuses one that would find no provider. */
+    private static boolean isJCache(@Nullable Object factory, boolean namesProvider) {
+        var lineage = Stream.<Class<?>>iterate(classOf(factory), Objects::nonNull, Class::getSuperclass)
+                .toList();
+        var names = lineage.stream().map(Class::getName).toList();
+        if (String.valueOf(factory).matches("jcache|.*JCacheRegionFactory")
+                || names.contains(OF_CONCORD)
+                || names.indexOf(REGION_FACTORY) == 0) {
+            return true;
+        }
+        if (names.contains(REGION_FACTORY)
+                && !namesProvider
+                && !Caching.getCachingProviders().iterator().hasNext()
+                && lineage.stream().limit(names.indexOf(REGION_FACTORY)).noneMatch(HibernateCaches::findsItsManager)) {
+            throw new IllegalStateException("the region factory " + names.get(0) + " cannot use Concord; let it extend "
+                    + OF_CONCORD + " instead of JCacheRegionFactory");
+        }
+        return false;
+    }
+
+    /** Hibernate takes a name, a class or an object. */
+    private static @Nullable Class<?> classOf(@Nullable Object factory) {
+        if (factory instanceof String name) {
+            return ClassUtils.isPresent(name, null) ? ClassUtils.resolveClassName(name, null) : null;
+        }
+        return factory == null || factory instanceof Class ? (Class<?>) factory : factory.getClass();
+    }
+
+    private static boolean findsItsManager(Class<?> factory) {
+        return Arrays.stream(factory.getDeclaredMethods())
+                .anyMatch(method -> method.getName().matches("prepareForUse|resolveCacheManager|getCachingProvider"));
+    }
+
     private static boolean needsManager(Map<String, Object> settings) {
-        return String.valueOf(settings.get("hibernate.cache.region.factory_class"))
-                        .matches("jcache|.*JCacheRegionFactory")
-                && !"false".equals(String.valueOf(settings.get("hibernate.cache.use_second_level_cache")))
+        return !"false".equals(String.valueOf(settings.get("hibernate.cache.use_second_level_cache")))
                 && !settings.containsKey(JCACHE + "cache_manager")
                 && !settings.containsKey(JCACHE + "uri");
     }

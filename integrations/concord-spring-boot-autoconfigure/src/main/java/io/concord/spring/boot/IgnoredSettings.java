@@ -7,7 +7,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.core.PriorityOrdered;
@@ -50,7 +49,7 @@ record IgnoredSettings(Environment environment) implements BeanPostProcessor, Pr
                 BindHandler.DEFAULT,
                 source -> !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource));
         try {
-            Binder.get(environment, strict).bind(prefix, Bindable.of(type));
+            CacheNames.binder(environment, strict).bind(prefix, Bindable.of(type));
             return List.of();
         } catch (BindException e) {
             return e.getCause() instanceof UnboundConfigurationPropertiesException unbound

@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.ConcordCaches;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -72,7 +73,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
         if (caches == null) {
             warn(
                     settings,
-                    "the application has no @EnableCaching, has its own cache manager, or sets spring.cache.type");
+                    "the application has no @EnableCaching, has its own cache manager, or sets spring.cache.type; a manager of its own can inject ConcordCacheManager");
             return;
         }
         warn(
@@ -81,7 +82,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
                 "JCache takes only expiry, sizes, values, contents, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");
         warn(
                 ConcordCacheProperties.in(environment).caches().keySet().stream()
-                        .filter(name -> caches.getCache(name) == null)
+                        .filter(name -> !CachePatterns.isPattern(name) && caches.getCache(name) == null)
                         .map(name -> ConcordCacheProperties.PREFIX + ".caches." + name),
                 "there is no such cache yet; check the name, or add it to spring.cache.cache-names");
     }

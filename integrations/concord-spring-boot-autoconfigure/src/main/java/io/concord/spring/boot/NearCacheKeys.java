@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 
@@ -22,7 +21,7 @@ final class NearCacheKeys {
     private NearCacheKeys() {}
 
     static void addTo(Properties settings, Environment environment) {
-        var binder = Binder.get(environment);
+        var binder = CacheNames.binder(environment);
         var prefix = ConcordCacheProperties.PREFIX;
         // Also finds the environment variable, which overrides the defaults.
         for (var name : List.of("values", "contents")) {

@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -24,7 +23,7 @@ record UnknownSettings(Properties settings) {
     static UnknownSettings in(Environment environment) {
         var known = ClientKeys.all().stream().map(ConfigurationPropertyName::of).collect(Collectors.toSet());
         var settings = new Properties();
-        for (var source : ConfigurationPropertySources.get(environment)) {
+        for (var source : CacheNames.sources(environment)) {
             names(source, known).forEach(name -> put(settings, source, name, environment));
         }
         NearCacheKeys.addTo(settings, environment);

@@ -7,6 +7,8 @@ import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Position;
 import io.concord.core.wire.EntryFormat;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The binary format of the messages about local values. A list is a u16 count and the elements.
@@ -14,10 +16,11 @@ import io.concord.core.wire.EntryFormat;
  * <pre>
  * position:     i64 stamp, i64 term, i64 number
  * invalidated:  i64 stamp of all keys, list of (i32 fingerprint, i64 stamp), i64 maximum age ms
- * part:         string namespace, list of i32 fingerprints
+ * part:         string namespace, list of i32 fingerprints, list of i64 digests
  * listen:       i64 subscriber, string client, position, list of string namespaces, bool renews, i64 delivered
  * notify:       listen, i64 term, list of (i64 announcement, list of part, list of part), list of i64 ends, bool awaits
- * news:         position, bool active, i64 recovery, list of (string namespace, bool direct, three times invalidated), invalidated
+ * news:         position, bool active, i64 recovery, list of (string namespace, bool direct, three times invalidated,
+ *               list of i64 digests of the second), invalidated
  * </pre>
  */
 final class NoticeFormat {
@@ -89,11 +92,13 @@ final class NoticeFormat {
     }
 
     private static void writePart(ByteWriter out, Notice.Part part) {
-        EntryFormat.writeNamespace(out, part.namespace()).list(part.fingerprints(), ByteWriter::i32);
+        EntryFormat.writeNamespace(out, part.namespace())
+                .list(part.fingerprints(), ByteWriter::i32)
+                .list(part.digests(), ByteWriter::i64);
     }
 
     private static Notice.Part readPart(ByteReader in) {
-        return new Notice.Part(EntryFormat.readNamespace(in), in.list(ByteReader::i32));
+        return new Notice.Part(EntryFormat.readNamespace(in), in.list(ByteReader::i32), in.list(ByteReader::i64));
     }
 
     private static void writeCache(ByteWriter out, CacheNews cache) {
@@ -101,14 +106,28 @@ final class NoticeFormat {
         writeInvalidated(out, cache.logged());
         writeInvalidated(out, cache.noticed());
         writeInvalidated(out, cache.open());
+        out.list(
+                Invalidated.Slot.trimmed(cache.noticed().slots().stream()
+                        .map(Invalidated.Slot::digest)
+                        .toList()),
+                ByteWriter::i64);
     }
 
     private static CacheNews readCache(ByteReader in) {
-        return new CacheNews(
-                EntryFormat.readNamespace(in),
-                in.bool(),
-                readInvalidated(in),
-                readInvalidated(in),
-                readInvalidated(in));
+        var namespace = EntryFormat.readNamespace(in);
+        boolean direct = in.bool();
+        var logged = readInvalidated(in);
+        var noticed = readInvalidated(in);
+        var open = readInvalidated(in);
+        return new CacheNews(namespace, direct, logged, withDigests(noticed, in.list(ByteReader::i64)), open);
+    }
+
+    private static Invalidated withDigests(Invalidated plain, List<Long> digests) {
+        var slots = new ArrayList<Invalidated.Slot>(plain.slots().size());
+        for (var slot : plain.slots()) {
+            slots.add(new Invalidated.Slot(
+                    slot.fingerprint(), slot.stamp(), Invalidated.Slot.digestAt(digests, slots.size())));
+        }
+        return new Invalidated(plain.all(), slots, plain.maxAgeMillis());
     }
 }

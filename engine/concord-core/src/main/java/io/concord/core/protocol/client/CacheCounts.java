@@ -21,7 +21,8 @@ public final class CacheCounts {
         EVICTED("evicted"),
         REMOVED("removed"),
         CLEARS("clears"),
-        UNAVAILABLE("unavailable");
+        UNAVAILABLE("unavailable"),
+        WRONG_HITS("wrongHits");
 
         private final String member;
 

@@ -68,8 +68,10 @@ final class BatchSamples {
                                 USERS, 9, List.of(ALICE.key().fingerprint())))));
         operations.put("changes", new BatchOperation.Changes(3, "shop-1", 5, List.of(USERS), true));
         var listen = new BatchOperation.Listen(3, "shop-1", new Position(5, 2, 9), List.of(USERS), false, 4);
-        var notice =
-                new Notice(6, List.of(new Notice.Part(USERS, List.of(77))), List.of(new Notice.Part(USERS, List.of())));
+        var notice = new Notice(
+                6,
+                List.of(new Notice.Part(USERS, List.of(77), List.of(88L))),
+                List.of(new Notice.Part(USERS, List.of())));
         operations.put("listen", listen);
         operations.put("notify", new BatchOperation.Notify(listen, 2, List.of(notice), List.of(5L), true));
         operations.put("claim", new BatchOperation.Claim(ALICE, 77, 5_000));
@@ -145,7 +147,8 @@ final class BatchSamples {
         var invalidated =
                 new Invalidated(6, List.of(new Invalidated.Slot(ALICE.key().fingerprint(), 7)));
         outcomes.put("changed", new BatchOutcome.Changed(12, 8, true, List.of(invalidated), Invalidated.NOTHING));
-        var cache = new CacheNews(USERS, true, Invalidated.NOTHING, invalidated, invalidated);
+        var put = new Invalidated(6, List.of(new Invalidated.Slot(ALICE.key().fingerprint(), 7, 88)));
+        var cache = new CacheNews(USERS, true, Invalidated.NOTHING, put, invalidated);
         outcomes.put(
                 "news", new BatchOutcome.News(12, new Position(8, 2, 9), true, 4, List.of(cache), Invalidated.NOTHING));
         outcomes.put("subscribed", new DataOutcome.Subscribed(12, 3));

@@ -1,0 +1,82 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.HitVerifier;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.support.NullValue;
+
+/** A read that {@link CacheSettings#verify} has chosen. If it is a hit, the method runs as after a miss, and its result is compared. */
+final class HitCheck {
+    private static final int CAUSES_MAX = 20;
+    private static final Pattern ABSENCE = Pattern.compile(".*(NotFound|NoSuchElement|NoResult|EmptyResult).*");
+
+    private final MethodCache cache;
+    private final Object key;
+    private final HitVerifier.Sample sample;
+    private volatile @Nullable Object cached;
+
+    /** Stands for the result of a method that has not found its data. */
+    private record Absent() {}
+
+    private HitCheck(MethodCache cache, Object key, HitVerifier.Sample sample) {
+        this.cache = cache;
+        this.key = key;
+        this.sample = sample;
+    }
+
+    /** Call it before the read. Returns null unless the read is chosen. */
+    static @Nullable HitCheck sample(MethodCache cache, Object key, @Nullable CallContext call) {
+        var verifier = cache.verifier;
+        var sample =
+                verifier == null ? null : verifier.sample(key, cache.settings.verify(), call == null ? cache : call);
+        return sample == null ? null : new HitCheck(cache, key, sample);
+    }
+
+    /** Takes the stored value of the read. Returns whether the method must run although it is a hit. */
+    boolean found(@Nullable Object value) {
+        cached = value instanceof Throwable || cache.isOffline() ? null : value;
+        return cached != null;
+    }
+
+    boolean isOf(MethodCache other, Object otherKey) {
+        return cache.equals(other) && key.equals(otherKey);
+    }
+
+    /** Only the first result counts. A transaction may have read its own changes, so it must commit first. */
+    void compare(String method, @Nullable Object result) {
+        var value = cached;
+        cached = null;
+        if (value == null) {
+            return;
+        }
+        sample.compare(method, value, Objects.requireNonNullElse(result, NullValue.INSTANCE))
+                .ifPresent(conclusion -> {
+                    var transaction = DatabaseWork.transaction();
+                    if (transaction == null) {
+                        conclusion.run();
+                        return;
+                    }
+                    transaction.atEnd(this, outcome -> {
+                        if (outcome == Outcome.COMMITTED) {
+                            conclusion.run();
+                        }
+                        return CompletableFuture.completedFuture(outcome);
+                    });
+                });
+    }
+
+    /** A method often throws because its row is deleted. Any other failure may be an outage, in which the value is precious. */
+    void failed(String method, Throwable failure) {
+        if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .anyMatch(cause ->
+                        ABSENCE.matcher(cause.getClass().getSimpleName()).matches())) {
+            compare(method, new Absent());
+        }
+    }
+}

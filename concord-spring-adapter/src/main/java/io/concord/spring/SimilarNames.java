@@ -1,0 +1,45 @@
+package io.concord.spring;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Warns once for each cache whose settings may be meant for another one, which has none. Thread-safe. */
+final class SimilarNames {
+    private static final System.Logger LOG = System.getLogger(SimilarNames.class.getName());
+    private static final List<String> SEPARATORS = List.of(":", "#", "@", "|", "/");
+
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    void warn(Collection<String> configured, String cache) {
+        for (var name : configured) {
+            remedy(name, cache)
+                    .filter(remedy -> warned.add(name))
+                    .ifPresent(remedy -> LOG.log(
+                            System.Logger.Level.WARNING,
+                            "the settings of cache '" + name + "' do not reach cache '" + cache
+                                    + "'; if they should, write its name as [" + remedy + "]"));
+        }
+    }
+
+    private static Optional<String> remedy(String name, String cache) {
+        if (letters(name).equalsIgnoreCase(letters(cache))) {
+            return Optional.of(cache);
+        }
+        for (var separator : SEPARATORS) {
+            if (cache.startsWith(name + separator)) {
+                return Optional.of(name + separator + "*");
+            }
+            if (cache.endsWith(separator + name)) {
+                return Optional.of("*" + separator + name);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String letters(String name) {
+        return name.replaceAll("[^\\p{L}\\p{N}]", "");
+    }
+}

@@ -1,0 +1,69 @@
+package io.concord.spring;
+
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.jcache.api.Values;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.function.UnaryOperator;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Instances with local values. They reach a store of their own as they would a cluster, by its endpoint. */
+final class LocalInstances implements AutoCloseable {
+    static final CacheSettings LOCAL = CacheSettings.DEFAULTS.withValues(Values.LOCAL);
+
+    final EmbeddedConcord store = EmbeddedConcord.start();
+    private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
+
+    @EnableCaching
+    static class Caching {}
+
+    record Instance(ApplicationContext beans) {
+        ConcordCacheManager manager() {
+            return beans.getBean(ConcordCacheManager.class);
+        }
+
+        /** Returns the cache once it keeps values. */
+        ConcordSpringCache cache(String name) {
+            var cache = Objects.requireNonNull(manager().getConcordCache(name));
+            cache.methods.results.whenReady().toCompletableFuture().join();
+            return cache;
+        }
+
+        TransactionTemplate transactions() {
+            return new TransactionTemplate(beans.getBean(NoResources.class));
+        }
+    }
+
+    Instance start(UnaryOperator<ConcordCacheManagerBuilder> settings, Class<?>... beans) {
+        var properties = new Properties();
+        properties.setProperty("concord.client.endpoints", store.endpoint());
+        properties.setProperty("concord.client.token", store.token());
+        properties.setProperty("concord.client.timeout-millis", "30000");
+        properties.setProperty("concord.client.caches.secret*.contents", "private");
+        var context = new AnnotationConfigApplicationContext();
+        contexts.add(context);
+        context.register(Caching.class, NoResources.class);
+        Arrays.stream(beans).forEach(context::register);
+        context.registerBean(
+                ConcordCacheManager.class,
+                settings.apply(ConcordCacheManager.builder(null, properties).cacheDefaults(LOCAL))::build);
+        context.refresh();
+        return new Instance(context);
+    }
+
+    Instance start() {
+        return start(builder -> builder);
+    }
+
+    @Override
+    public void close() {
+        contexts.forEach(AnnotationConfigApplicationContext::close);
+        store.close();
+    }
+}
