@@ -57,6 +57,7 @@ public final class LocalCache implements NearCacheStatistics {
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private volatile boolean used;
+    private volatile boolean isClosed;
     private long usedNanos;
 
     LocalCache(Namespace namespace, long entriesMax, AtomicLong oldestLoad, Set<SubscriberSafeguard> safeguards) {
@@ -117,7 +118,7 @@ public final class LocalCache implements NearCacheStatistics {
 
     /** Returns whether a load with this stamp may be old. */
     boolean refuses(int[] fingerprints, long stamp, long digest) {
-        return stamp < oldestLoad.get() || isChangedSince(fingerprints, stamp, digest);
+        return isClosed || stamp < oldestLoad.get() || isChangedSince(fingerprints, stamp, digest);
     }
 
     boolean isChangedSince(int[] fingerprints, long stamp, long digest) {
@@ -140,6 +141,12 @@ public final class LocalCache implements NearCacheStatistics {
 
     void dropAll() {
         values.invalidateAll(Long.MAX_VALUE);
+    }
+
+    /** No invalidation arrives any more, but calls can still be under way. */
+    void close() {
+        isClosed = true;
+        dropAll();
     }
 
     void invalidate(int fingerprint, long stamp) {

@@ -108,7 +108,7 @@ final class Subscriber {
                 state.leave();
             }
         });
-        cache.dropAll();
+        cache.close();
     }
 
     /** Returns the term of the leader that has leased all these caches now; 0 if there is none, or if a later one is known. */

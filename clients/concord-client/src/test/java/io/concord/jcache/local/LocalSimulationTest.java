@@ -58,6 +58,11 @@ class LocalSimulationTest {
         assertThat(hits).isGreaterThan(20L * SCHEDULES);
     }
 
+    @Test
+    void a_call_that_outlasts_its_cache_gets_no_value_that_was_stored_after_the_close() {
+        assertThat(run(868, Setup.BY_HAND, Bug.NONE, ALL).oldValues).isEmpty();
+    }
+
     @ParameterizedTest
     @MethodSource("bugsOfTheLog")
     void a_planted_bug_is_found(Bug bug) {
