@@ -239,3 +239,23 @@ test("an instance that confirms slowly is named", async ({ page, logIn, start })
     await expect(row(page, shop.name)).toContainText(/each eviction waits 24\sms/);
     await page.unrouteAll({ behavior: "ignoreErrors" });
 });
+
+test("a cache shows the tables that it follows, and which one evicts most", async ({ page, store, logIn }) => {
+    await store.request("PUT", "/v1/namespaces", { query: { namespace: "permissions" }, json: { evictable: true } });
+    for (const [id, evicted] of Object.entries({ "3a": 4, "3b": 5 })) {
+        const tables = [
+            { name: "app_user", evicted: 3 },
+            { name: "<b>role</b>", evicted },
+        ];
+        const caches = [{ namespace: "permissions", mode: "local", counts: { hits: 1 }, tables }];
+        await store.request("POST", "/v1/caches/reports", { json: { id, application: "shop", number: 1, caches } });
+    }
+    await logIn(page, "#/caches?namespace=permissions");
+
+    await expect(page.getByRole("table", { name: "Followed tables" }).getByRole("row")).toHaveText([
+        /Followed table/,
+        /<b>role<\/b> \(evicts most\)\s*9/,
+        /app_user\s*6/,
+    ]);
+    await expectAccessible(page);
+});

@@ -30,11 +30,12 @@ const INSTANCES: Column[] = [
     ["Evicted by code, 5 min", "number optional"],
     "Last contact",
 ];
+const TABLES: Column[] = ["Followed table", ["Evicted values", "number"]];
 const REMOVALS: Column[] = ["When", "What", "By", ["Entries in the cluster", "number optional"]];
 
 /** Whether a cache works, who uses it, and who has removed its entries. */
 export function Activity(cache: Cache) {
-    const { lastMinute, recent, minutes = [], instances = [], removals = [], fellAt } = cache;
+    const { lastMinute, recent, minutes = [], instances = [], removals = [], tables = [], fellAt } = cache;
     const isReported = cache.source === "instances";
     const periods = [lastMinute, recent, total(minutes)];
     const ranked = [...instances].sort(
@@ -81,6 +82,21 @@ export function Activity(cache: Cache) {
                     </Table>
                 </section>
             </div>
+            {tables.length > 0 && (
+                <section class="card caches">
+                    <Table label="Followed tables" columns={TABLES}>
+                        {tables.map(({ name, evicted }, index) => (
+                            <tr key={name}>
+                                <th scope="row" class="wraps">
+                                    {name === "*" ? "Any table: a procedure, a trigger or DDL" : visible(name)}{" "}
+                                    {index === 0 && evicted > 0 && <span class="muted">(evicts most)</span>}
+                                </th>
+                                <td class="number">{count(evicted)}</td>
+                            </tr>
+                        ))}
+                    </Table>
+                </section>
+            )}
             {instances.length > 0 && (
                 <section class="card caches">
                     <Table label="Instances" columns={INSTANCES}>

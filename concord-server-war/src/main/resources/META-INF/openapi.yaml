@@ -6286,6 +6286,13 @@ components:
         revision: { $ref: '#/components/schemas/Count' }
         deleted: { type: integer, format: int64, description: Entries that expired at once }
         spared: { type: integer, format: int64, description: The plain entries of the namespace. Absent for 0. }
+    CacheTable:
+      type: object
+      additionalProperties: false
+      required: [name, evicted]
+      properties:
+        name: { type: string, description: "`*` stands for changes that may concern every table, such as a procedure" }
+        evicted: { type: integer, format: int64, description: The calls that have found their value outdated by this table since their instance started }
     CacheRemoval:
       type: object
       additionalProperties: false
@@ -6640,6 +6647,10 @@ components:
           type: array
           items: { type: [number, "null"] }
         maxAge: { type: string, description: The operator's limit for the age of values }
+        tables:
+          type: array
+          description: Only with `namespace`. The tables that the cache follows; first the one that evicts most.
+          items: { $ref: '#/components/schemas/CacheTable' }
         removals:
           type: array
           description: Only with `namespace`. Newest first.
@@ -6723,6 +6734,7 @@ components:
               localEntries: { type: integer, format: int64 }
               problem: { type: string }
               closed: { type: boolean }
+              tables: { type: array, items: { $ref: '#/components/schemas/CacheTable' } }
         answers:
           type: array
           items:

@@ -68,7 +68,8 @@ record CacheReport(JsonObject answer) {
         return String.join("\n", heading) + "\n\nHit rate per minute (▁ 0%, █ 100%, · no calls)\n1h ago "
                 + CacheText.plot(cache.getJsonArray("hitRates")) + " now\n\n"
                 + counts(cache) + section("Instances, with the counts of the last 5m", instances(instances))
-                + section("Settings", settings(cache)) + section("Latest evictions and clears", removals(cache))
+                + section("Settings", settings(cache)) + tables(cache)
+                + section("Latest evictions and clears", removals(cache))
                 + limits();
     }
 
@@ -206,6 +207,13 @@ record CacheReport(JsonObject answer) {
                         CacheText.list(one, "applications"),
                         cell(one, "overriddenBy")));
         return table;
+    }
+
+    private static String tables(JsonObject cache) {
+        var tables = CacheText.objects(cache, "tables");
+        var table = new Table("TABLE", "EVICTED VALUES");
+        tables.forEach(one -> table.row(cell(one, "name"), cell(one, "evicted")));
+        return tables.isEmpty() ? "" : section("Followed tables (* is a change of any table)", table);
     }
 
     private Table removals(JsonObject cache) {

@@ -97,12 +97,13 @@ class CacheCommandTest {
         {"time":"2026-12-29T03:12:40Z","caches":[{"namespace":"prices","source":"instances","entries":0,"delays":3,
         "lastMinute":{},"recent":{"hitRate":0.12,"loads":10,"loadMillis":410},"hitRates":[null,1,0],"fellAt":"2026-12-29T03:09:00Z",
         "minutes":[{"time":"2026-12-29T03:08:00Z","hitRate":1},{"time":"2026-12-29T03:09:00Z","hitRate":0}],
-        "instances":[{"name":"shop on web-2","state":"silent","delays":3}]}]}"""));
+        "instances":[{"name":"shop on web-2","state":"silent","delays":3}],"tables":[{"name":"product","evicted":12}]}]}"""));
 
         assertThat(report.overview("")).contains("12.0%", "hit rate fell 3m ago", "delayed writers");
         assertThat(report.details())
                 .contains("·█▁ now", "41ms")
                 .containsPattern("minute before +100.0%")
+                .containsPattern("product +12")
                 .containsPattern("shop on web-2 .*silent.* 3");
     }
 

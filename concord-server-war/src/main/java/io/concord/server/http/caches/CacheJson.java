@@ -9,6 +9,7 @@ import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.protocol.client.InstanceReport;
+import io.concord.core.protocol.client.InstanceReport.Table;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 import io.concord.server.service.cache.CacheRemovals;
@@ -27,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The caches as JSON, at one moment. */
@@ -94,7 +96,23 @@ final class CacheJson {
                 .add("minutes", minutes)
                 .add("settings", CacheSettingsJson.of(summary, users))
                 .add("instances", instances)
+                .add("tables", tables(users))
                 .add("removals", removals(summary.namespace(), removals));
+    }
+
+    private static JsonArrayBuilder tables(List<User> users) {
+        var rows = JSON.createArrayBuilder();
+        users.stream()
+                .filter(User::isActive)
+                .flatMap(user -> user.cache().tables().stream())
+                .collect(Collectors.toMap(Table::name, Table::evicted, Long::sum))
+                .entrySet()
+                .stream()
+                .map(sum -> new Table(sum.getKey(), sum.getValue()))
+                .sorted(Table.MOST_FIRST)
+                .forEach(table -> rows.add(
+                        JSON.createObjectBuilder().add("name", table.name()).add("evicted", table.evicted())));
+        return rows;
     }
 
     private JsonArrayBuilder removals(Namespace namespace, CacheRemovals removals) {

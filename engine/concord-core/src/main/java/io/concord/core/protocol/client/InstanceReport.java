@@ -2,6 +2,7 @@ package io.concord.core.protocol.client;
 
 import io.concord.core.model.Namespace;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -21,6 +22,7 @@ public record InstanceReport(ClientInstance instance, long number, List<Cache> c
     public static final int ANSWER_CHARACTERS_MAX = 64_000;
 
     private static final int SETTINGS_MAX = 8;
+    private static final int TABLES_MAX = 20;
 
     public InstanceReport {
         caches = caches.stream().limit(CACHES_MAX).toList();
@@ -35,14 +37,28 @@ public record InstanceReport(ClientInstance instance, long number, List<Cache> c
             CacheCounts counts,
             long localEntries,
             String problem,
-            boolean closed) {
+            boolean closed,
+            List<Table> tables) {
         public static final String LOCAL = "local";
+
+        /** Creates the report of a cache that follows no tables. */
+        public Cache(
+                Namespace namespace,
+                String mode,
+                List<Setting> settings,
+                CacheCounts counts,
+                long localEntries,
+                String problem,
+                boolean closed) {
+            this(namespace, mode, settings, counts, localEntries, problem, closed, List.of());
+        }
 
         public Cache {
             mode = cut(mode, 20);
             settings = settings.stream().limit(SETTINGS_MAX).toList();
             localEntries = Math.max(0, Math.min(localEntries, Integer.MAX_VALUE));
             problem = cut(problem, 150);
+            tables = tables.stream().sorted(Table.MOST_FIRST).limit(TABLES_MAX).toList();
         }
 
         public boolean isLocal() {
@@ -58,6 +74,17 @@ public record InstanceReport(ClientInstance instance, long number, List<Cache> c
         /** Returns whether cached methods or Hibernate use the cache. They need all permissions in it. */
         public boolean hasResults() {
             return settings.stream().anyMatch(one -> one.name().equals(Setting.ON_UNAVAILABLE));
+        }
+    }
+
+    /** A table that a cache follows, with the number of values that its changes have evicted since the start of the instance. */
+    public record Table(String name, long evicted) {
+        public static final Comparator<Table> MOST_FIRST =
+                Comparator.comparingLong(Table::evicted).reversed().thenComparing(Table::name);
+
+        public Table {
+            name = cut(name, 64);
+            evicted = Math.max(0, Math.min(evicted, Integer.MAX_VALUE));
         }
     }
 

@@ -62,7 +62,11 @@ public final class InstanceReportJson {
                 "problem",
                 cache.problem(),
                 "closed",
-                cache.closed());
+                cache.closed(),
+                "tables",
+                cache.tables().stream()
+                        .map(one -> Map.of("name", one.name(), "evicted", one.evicted()))
+                        .toList());
     }
 
     private static String json(Object value) {
@@ -112,7 +116,8 @@ public final class InstanceReportJson {
                 CacheCounts.of(count -> number(cache.get("counts"), count.member())),
                 number(cache, "localEntries"),
                 text(cache, "problem"),
-                cache.find("closed").filter(Json::isTrue).isPresent());
+                cache.find("closed").filter(Json::isTrue).isPresent(),
+                list(cache, "tables", one -> new InstanceReport.Table(text(one, "name"), number(one, "evicted"))));
     }
 
     /** Reads the questions in the response to a report. */

@@ -16,7 +16,14 @@ class InstanceReportTest {
     void a_report_keeps_its_counts_and_any_text() {
         var text = "a \"b\"\\\n";
         var cache = new InstanceReport.Cache(
-                PRICES, "local", List.of(new InstanceReport.Setting("values", text, "default")), COUNTS, 7, text, true);
+                PRICES,
+                "local",
+                List.of(new InstanceReport.Setting("values", text, "default")),
+                COUNTS,
+                7,
+                text,
+                true,
+                List.of(new InstanceReport.Table(text, 3)));
         var report = new InstanceReport(
                 new ClientInstance("1f", text, "web-1", 4507, "1.0"),
                 2,
