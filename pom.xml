@@ -46,6 +46,7 @@
     <module>concord-spring-adapter</module>
     <module>integrations/concord-spring-boot-autoconfigure</module>
     <module>integrations/concord-spring-boot-starter</module>
+    <module>integrations/concord-jdbc</module>
     <module>integrations/concord-spring-session</module>
     <module>integrations/concord-spring-cloud</module>
     <module>integrations/concord-spring-integration-6</module>
@@ -150,6 +151,11 @@
     <h2.version>2.5.252</h2.version>
     <postgresql.version>42.7.14</postgresql.version>
     <mariadb.version>3.5.11</mariadb.version>
+    <datasource-proxy.version>1.11.0</datasource-proxy.version>
+    <mybatis.version>3.5.19</mybatis.version>
+    <mybatis-spring.version>3.0.5</mybatis-spring.version>
+    <!-- The last line for Java 17. -->
+    <jooq.version>3.19.40</jooq.version>
     <hikari.version>7.0.2</hikari.version>
     <felix-framework.version>7.0.5</felix-framework.version>
     <spifly.version>1.3.7</spifly.version>

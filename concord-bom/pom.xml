@@ -58,6 +58,11 @@
       </dependency>
       <dependency>
         <groupId>io.concord</groupId>
+        <artifactId>concord-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.concord</groupId>
         <artifactId>concord-shedlock</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -115,6 +115,20 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only so that it is built first: DocumentsTest reads its settings. -->
+    <dependency>
+      <groupId>io.concord</groupId>
+      <artifactId>concord-jdbc</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.concord</groupId>
       <artifactId>concord-shedlock</artifactId>

@@ -38,6 +38,7 @@ import org.springframework.util.unit.DataSize;
  * @param onUnavailableSet whether {@code onUnavailable} applies. Otherwise {@code concord.client.on-unavailable} decides, whose
  *     default is {@code fail} for shared values and {@code miss} for local ones
  * @param verify the share of the hits, from 0 to 1, for which the method runs as well, to find wrong values
+ * @param followDatabase whether a change of a table evicts the results that were read from it. The values are local then
  */
 public record CacheSettings(
         Optional<Duration> timeToLive,
@@ -51,7 +52,8 @@ public record CacheSettings(
         boolean readsRenew,
         Optional<Values> values,
         boolean onUnavailableSet,
-        double verify) {
+        double verify,
+        boolean followDatabase) {
     /**
      * Entries never expire, keys have no prefix, null is cached, failures are thrown, writes are awaited, and there are no tags.
      */
@@ -71,7 +73,7 @@ public record CacheSettings(
         }
     }
 
-    /** Creates settings that verify no hits. */
+    /** Creates settings that verify no hits, and follow no database. */
     public CacheSettings(
             Optional<Duration> timeToLive,
             String keyPrefix,
@@ -96,7 +98,8 @@ public record CacheSettings(
                 readsRenew,
                 values,
                 onUnavailableSet,
-                0);
+                0,
+                false);
     }
 
     /** Creates settings that leave the place of the values to the client, and with {@link Fallback#FAIL} also outages. */
@@ -227,6 +230,11 @@ public record CacheSettings(
         return changed(copy -> copy.verify = share);
     }
 
+    /** Evicts a result when a table that its load has read changes, see {@code docs/caches/follow-database.md}. */
+    public CacheSettings withFollowDatabase(boolean follows) {
+        return changed(copy -> copy.followDatabase = follows);
+    }
+
     Optional<OnUnavailable> outageChoice() {
         return onUnavailableSet ? Optional.of(OnUnavailable.valueOf(onUnavailable.name())) : Optional.empty();
     }
@@ -278,7 +286,8 @@ public record CacheSettings(
                 copy.readsRenew,
                 copy.values,
                 copy.onUnavailableSet,
-                copy.verify);
+                copy.verify,
+                copy.followDatabase);
     }
 
     /** The components while they are changed. */
@@ -295,5 +304,6 @@ public record CacheSettings(
         Optional<Values> values = values();
         boolean onUnavailableSet = onUnavailableSet();
         double verify = verify();
+        boolean followDatabase = followDatabase();
     }
 }

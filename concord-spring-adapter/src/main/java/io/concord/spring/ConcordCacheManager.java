@@ -155,8 +155,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
                                 client().cache(name, given.settings(name), given.hasStatistics()),
                                 given.settings(name),
                                 outage,
-                                given.tagResolver(),
-                                given.weigherOf(name)),
+                                given.hooksOf(name)),
                         given.continuations()));
     }
 
@@ -169,6 +168,11 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     /** Returns the cache without its transaction-aware wrapper, or null if there is no such cache. */
     public @Nullable ConcordSpringCache getConcordCache(String name) {
         return getCache(name) == null ? null : opened.get(name);
+    }
+
+    /** Opens the cache that carries the changes of tables. For a {@link DatabaseFollower}, not for applications. */
+    public TableChanges tableChanges() {
+        return new TableChanges(open(TableChanges.CACHE).methods);
     }
 
     /** Returns the caches that are open now. */

@@ -13,6 +13,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
@@ -34,6 +35,7 @@ public final class ConcordCacheManagerBuilder {
     private CacheSettings defaults = CacheSettings.DEFAULTS;
     private @Nullable Executor continuations;
     private TagResolver tagResolver = TagResolver.NONE;
+    private @Nullable DatabaseFollower follower;
     private boolean creatingOnDemand = true;
     private boolean statistics;
     private boolean transactionAware;
@@ -117,6 +119,12 @@ public final class ConcordCacheManagerBuilder {
         return this;
     }
 
+    /** Serves the caches with {@link CacheSettings#followDatabase}. The module {@code concord-jdbc} calls this. */
+    public ConcordCacheManagerBuilder databaseFollower(DatabaseFollower follower) {
+        this.follower = follower;
+        return this;
+    }
+
     /** Counts hits, misses and other operations of the caches that this manager creates, and publishes them as JSR-107 MBeans. */
     public ConcordCacheManagerBuilder enableStatistics() {
         this.statistics = true;
@@ -141,7 +149,15 @@ public final class ConcordCacheManagerBuilder {
         return this;
     }
 
+    /** Builds the manager. Throws if a cache follows its database, and there is no {@link #databaseFollower}. */
     public ConcordCacheManager build() {
+        var all = Stream.concat(
+                Stream.of(defaults),
+                Stream.concat(names.stream(), patterns.keySet().stream()).map(this::settings));
+        if (follower == null && all.anyMatch(CacheSettings::followDatabase)) {
+            throw new IllegalStateException(
+                    "follow-database=true needs the dependency io.concord:concord-jdbc, and the tables in concord.database.tables");
+        }
         return new ConcordCacheManager(this);
     }
 
@@ -162,7 +178,12 @@ public final class ConcordCacheManagerBuilder {
         for (var pattern : CachePatterns.matching(patterns.keySet(), name)) {
             found = Objects.requireNonNull(patterns.get(pattern)).apply(found);
         }
-        return settings.getOrDefault(name, found);
+        found = settings.getOrDefault(name, found);
+        if (name.equals(TableChanges.CACHE)) {
+            var ofTables = CacheSettings.DEFAULTS.withValues(Values.LOCAL);
+            return found.onUnavailableSet() ? ofTables.withOnUnavailable(found.onUnavailable()) : ofTables;
+        }
+        return found.followDatabase() && found.values().isEmpty() ? found.withValues(Values.LOCAL) : found;
     }
 
     void warnOfMissedSettings(String name) {
@@ -182,8 +203,9 @@ public final class ConcordCacheManagerBuilder {
                 || CachePatterns.find(patterns, name).isPresent();
     }
 
-    @Nullable ToLongBiFunction<Object, Object> weigherOf(String name) {
-        return CachePatterns.find(weighers, name).orElse(null);
+    MethodCache.Hooks hooksOf(String name) {
+        return new MethodCache.Hooks(
+                tagResolver, CachePatterns.find(weighers, name).orElse(null), follower);
     }
 
     Executor continuations() {
@@ -206,10 +228,6 @@ public final class ConcordCacheManagerBuilder {
                 thread.setContextClassLoader(before);
             }
         });
-    }
-
-    TagResolver tagResolver() {
-        return tagResolver;
     }
 
     boolean isLocalByDefault() {

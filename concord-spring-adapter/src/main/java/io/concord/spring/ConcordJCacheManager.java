@@ -54,7 +54,8 @@ public class ConcordJCacheManager extends JCacheCacheManager {
         entries.useForResults(Eviction.UNSET, false);
         var settings = isAllowNullValues() ? CacheSettings.DEFAULTS : CacheSettings.DEFAULTS.withoutNullValues();
         var cache = new ConcordSpringCache(
-                new MethodCache(entries, settings, outage, TagResolver.NONE, null), defaults.continuations());
+                new MethodCache(entries, settings, outage, new MethodCache.Hooks(TagResolver.NONE, null, null)),
+                defaults.continuations());
         opened.put(cache.getName(), cache);
         return isTransactionAware() ? new CommittedWrites(new View(cache), cache, true) : new View(cache);
     }

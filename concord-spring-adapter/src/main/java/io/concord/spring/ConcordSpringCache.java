@@ -109,7 +109,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         Object found = null;
         try {
             found = call == null
-                    ? methods.results.get(key)
+                    ? methods.in(null).get(key)
                     : call.verifying(methods, key).apply(methods.in(call).get(key));
             return found;
         } finally {

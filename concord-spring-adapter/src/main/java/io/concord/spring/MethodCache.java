@@ -4,6 +4,7 @@ import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.HitVerifier;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
@@ -43,38 +44,60 @@ final class MethodCache implements ResultPolicy {
     /** Null unless hits are verified. */
     final @Nullable HitVerifier verifier;
 
+    /** Null unless the cache follows its database. */
+    final @Nullable DatabaseFollower follower;
+
     private final String name;
     private final ResultMode mode;
     private final Outage outage;
     private final TagResolver resolver;
     private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
-    MethodCache(
-            ConcordCache<Object, Object> entries,
-            CacheSettings settings,
-            Outage outage,
+    /** The application's code that a cache calls. */
+    record Hooks(
             TagResolver resolver,
-            @Nullable ToLongBiFunction<Object, Object> weigher) {
+            @Nullable ToLongBiFunction<Object, Object> weigher,
+            @Nullable DatabaseFollower follower) {}
+
+    MethodCache(ConcordCache<Object, Object> entries, CacheSettings settings, Outage outage, Hooks hooks) {
         this.entries = entries;
         this.name = entries.getName();
         this.mode = entries.resultMode(settings.values(), settings.outageChoice());
         this.settings = settings;
         this.outage = outage;
-        this.resolver = resolver;
-        this.weigher = weigher;
+        this.resolver = hooks.resolver();
+        this.weigher = hooks.weigher();
+        this.follower = settings.followDatabase() ? hooks.follower() : null;
         this.unsupportedKeys = new SkippedOperations("cache '" + name + "': a call is not cached", System::nanoTime);
         this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
-        this.results = entries.results(this);
-        this.verifier = settings.verify() > 0 ? results.verifier() : null;
+        var stored = entries.results(this);
+        this.verifier = settings.verify() > 0 ? stored.verifier() : null;
+        this.results = follower == null ? stored : followed(stored, follower);
         if (weigher != null
                 && (!mode.isLocal() || settings.eviction().maxBytes().orElse(0L) == 0)) {
             LOG.log(Level.WARNING, "the weigher of cache '" + name + "' needs values=local and a max-size");
         }
     }
 
+    private CachedResults followed(CachedResults stored, DatabaseFollower own) {
+        var state = stored.localState()
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "cache '" + name
+                                        + "' has follow-database=true, which needs local values; set values=local or follow-database=false for it"));
+        return new FollowedResults(stored, new FollowedValues(name, own, state, verifier), null);
+    }
+
     /** @param call null for a direct use of the cache, whose context is that of its thread */
     CachedResults in(@Nullable CallContext call) {
-        return call == null ? results : results.in(call);
+        if (call != null) {
+            return results.in(call);
+        }
+        var load = follower == null ? FollowedLoads.current() : null;
+        if (load != null) {
+            load.doubt("it uses cache '" + name + "', which does not follow the database");
+        }
+        return results;
     }
 
     /** See {@link CachedResults#expectChange}. */
@@ -129,7 +152,8 @@ final class MethodCache implements ResultPolicy {
     @Override
     public Set<String> tags(Object key, Object value) {
         var all = new LinkedHashSet<>(settings.tags());
-        all.addAll(resolver.tags(name, key, value instanceof NullValue ? null : value));
+        var plain = DerivedValue.plain(value);
+        all.addAll(resolver.tags(name, key, plain instanceof NullValue ? null : plain));
         return all;
     }
 

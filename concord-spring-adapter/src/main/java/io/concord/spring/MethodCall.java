@@ -28,7 +28,7 @@ import org.springframework.util.ObjectUtils;
  * One call of a method with cache annotations. It is current on a thread while Spring's cache interceptor works for it there, and
  * not while the method's body runs. This lets a cache tell the put of a load from a {@code @CachePut}.
  */
-class MethodCall implements MethodInvocation, CallContext {
+class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call {
     private static final ThreadLocal<@Nullable MethodCall> CURRENT = new ThreadLocal<>();
 
     /** Half the life of an announcement. */
@@ -63,6 +63,12 @@ class MethodCall implements MethodInvocation, CallContext {
 
     /** The hit that this call runs its method for. */
     private volatile @Nullable HitCheck check;
+
+    /** The tables of the result, if a cache follows them. */
+    private volatile DatabaseFollower.@Nullable Basis basis;
+
+    /** Whether the body has run or a cache that follows its database has answered, so that a load around this call knows the tables. */
+    private boolean hasKnownSource;
 
     /** When the changes were last announced; 0 for never. */
     private long announcedNanos;
@@ -155,8 +161,23 @@ class MethodCall implements MethodInvocation, CallContext {
             throw e;
         } finally {
             CURRENT.set(before);
+            var around = hasKnownSource ? null : FollowedLoads.current();
+            if (around != null) {
+                around.doubt("it calls " + name() + ", whose cache does not follow the database");
+            }
             afterInterceptor();
         }
+    }
+
+    @Override
+    public final void followedHit() {
+        hasKnownSource = true;
+    }
+
+    /** Returns a loaded value in the form that a cache stores. */
+    final Object toStore(MethodCache cache, Object value) {
+        var known = basis;
+        return cache.follower == null || known == null ? value : new FollowedValues.Followed(value, known);
     }
 
     void afterInterceptor() {
@@ -233,12 +254,23 @@ class MethodCall implements MethodInvocation, CallContext {
         }
         var before = enter(null);
         try {
-            Forecast.Body body =
-                    storesResult() ? () -> LoadingThreads.during(invocation::proceed) : invocation::proceed;
+            hasKnownSource = true;
+            Forecast.Body body = storesResult() ? () -> LoadingThreads.during(this::load) : invocation::proceed;
             return changesAfterBody() ? Forecast.during(this::announceChanges, body) : body.run();
         } finally {
             CURRENT.set(before);
         }
+    }
+
+    private @Nullable Object load() throws Throwable {
+        for (var miss : Objects.requireNonNullElse(misses, List.<Miss>of())) {
+            var follower = miss.cache().follower;
+            if (follower != null) {
+                return FollowedLoads.record(
+                        follower, source.isAsynchronous(getMethod()), invocation::proceed, ended -> basis = ended);
+            }
+        }
+        return invocation.proceed();
     }
 
     /** Notes the time from which a change of the key by others keeps this call's put from being stored. */

@@ -29,7 +29,7 @@ final class Retrievals {
         this.continuations = continuations;
     }
 
-    private static boolean isOnNonBlockingThread() {
+    static boolean isOnNonBlockingThread() {
         return CachedMethod.HAS_REACTOR && Schedulers.isInNonBlockingThread();
     }
 

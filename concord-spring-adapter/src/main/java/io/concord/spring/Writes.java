@@ -84,7 +84,7 @@ record Writes(
         }
         // The stamp of another cluster proves nothing.
         long stamp = miss.cache().entries.getCacheManager().equals(cache.entries.getCacheManager()) ? miss.stamp() : 0;
-        return (results, key, value) -> results.fill(key, value, stamp);
+        return (results, key, value) -> results.fill(key, call.toStore(cache, value), stamp);
     }
 
     private Store direct(OptionalLong missStamp) {

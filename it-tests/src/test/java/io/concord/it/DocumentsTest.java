@@ -37,7 +37,10 @@ class DocumentsTest {
     private static final Path SETTINGS =
             HOME.resolve("liberty-config/src/main/liberty/config/concord.properties.example");
     private static final List<Path> BOOT_METADATA = Stream.of(
-                    "concord-spring-boot-autoconfigure", "concord-spring-session", "concord-spring-cloud")
+                    "concord-spring-boot-autoconfigure",
+                    "concord-jdbc",
+                    "concord-spring-session",
+                    "concord-spring-cloud")
             .map(module -> Modules.folder(module).resolve("target/classes/META-INF/spring-configuration-metadata.json"))
             .toList();
     private static final Pattern BOOT_SETTING = Pattern.compile("\"name\": \"(concord\\.[a-z.-]+)\"");
@@ -53,7 +56,7 @@ class DocumentsTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     /** A setting of Concord; excludes Spring Boot's own switch for the health check, and media types. */
     private static final Pattern SETTING = Pattern.compile(
-            "(?<!io\\.|health\\.|vnd\\.)\\bconcord\\.(?!properties|(?:dev|svc|example)\\b)[a-z]+(?:[.-][a-z]+)+");
+            "(?<!io\\.|health\\.|vnd\\.)\\bconcord\\.(?!properties|(?:dev|svc|example|database[.]lag)\\b)[a-z]+(?:[.-][a-z]+)+");
 
     private static final Pattern VARIABLE = Pattern.compile("\\bCONCORD_[A-Z_]+");
     private static final Pattern COMPOSE_VARIABLE = Pattern.compile("(?m)^#?(CONCORD_[A-Z_]+)=");

@@ -3,8 +3,10 @@ package io.concord.jcache;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.LocalState;
 import io.concord.jcache.local.LocalEntries;
 import io.concord.jcache.local.LocalSlot;
+import io.concord.jcache.local.LocalView;
 import io.concord.jcache.local.ResultParts;
 import io.concord.jcache.management.CacheStatistics;
 import io.concord.jcache.operation.Caller;
@@ -16,6 +18,7 @@ import io.concord.jcache.result.ResultStore.Slot;
 import io.concord.jcache.result.Scope;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -64,6 +67,11 @@ final class LocalResults extends ClusteredResults {
     @Override
     public ResultParts parts() {
         return new ResultParts(entries, values, state);
+    }
+
+    @Override
+    public Optional<LocalState> localState() {
+        return Optional.of(new LocalView(values, state));
     }
 
     @Override

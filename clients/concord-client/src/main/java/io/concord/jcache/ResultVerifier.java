@@ -64,6 +64,11 @@ final class ResultVerifier implements HitVerifier {
         return (method, cached, fresh) -> compare(new Run(method, key, ValueDigest.ofData(fresh), stamp), cached, due);
     }
 
+    @Override
+    public void forget(Object key) {
+        suspects.remove(key);
+    }
+
     private long age(Suspect suspect) {
         return clock.getAsLong() - suspect.nanoTime();
     }

@@ -1,5 +1,6 @@
 package io.concord.jcache.api;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +29,11 @@ public interface CachedResults {
     /** Returns a new verifier for the hits of this cache. */
     default HitVerifier verifier() {
         throw new UnsupportedOperationException(getClass().getName() + " cannot verify its hits");
+    }
+
+    /** Returns empty unless the cache has {@code values=local}. */
+    default Optional<LocalState> localState() {
+        return Optional.empty();
     }
 
     /** Returns whether values stay in this instance now, so that a hit or a miss usually needs no request. */

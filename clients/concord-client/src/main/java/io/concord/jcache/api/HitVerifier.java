@@ -22,6 +22,9 @@ public interface HitVerifier {
     /** Call it before a read. Chooses this share of them, and those that can confirm a difference. Returns null for the others. */
     @Nullable Sample sample(Object key, double share, CallContext call);
 
+    /** Forgets the difference of a key whose value was dropped without an eviction. */
+    default void forget(Object key) {}
+
     /** Returns the number of confirmed differences. */
     long wrongHits();
 }

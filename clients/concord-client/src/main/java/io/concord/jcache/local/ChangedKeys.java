@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Tells when the keys of one local cache were last invalidated, and which ones are announced. Any thread reads; one at a time writes. */
 final class ChangedKeys {
@@ -25,6 +26,9 @@ final class ChangedKeys {
 
     private volatile Set<Long> foreign = Set.of();
     private volatile long all;
+
+    /** Rises after each change of this object. */
+    private final AtomicLong version = new AtomicLong();
 
     /** @param stampOfOthers of the newest put in the bucket that has another digest. A digest includes the key */
     private record Put(long digest, long stamp, long stampOfOthers) {
@@ -78,12 +82,19 @@ final class ChangedKeys {
         } else {
             puts.merge(bucket(fingerprint), new Put(digest, stamp, 0), Put::then);
         }
+        version.incrementAndGet();
     }
 
     void recordAll(long stamp) {
         all = Math.max(all, stamp);
         byBucket.values().removeIf(older -> older <= stamp);
         puts.values().removeIf(older -> older.newestUnlike(Slot.NO_DIGEST) <= stamp);
+        version.incrementAndGet();
+    }
+
+    /** Stays the same while no key changes, and none is announced. */
+    long version() {
+        return version.get();
     }
 
     Set<Long> foreign() {
@@ -92,11 +103,15 @@ final class ChangedKeys {
 
     /** Replaces the keys that other instances have announced. */
     void setForeign(Set<Long> keys) {
-        foreign = keys;
+        if (!keys.equals(foreign)) {
+            foreign = keys;
+            version.incrementAndGet();
+        }
     }
 
     void addOwn(Collection<Long> keys) {
         keys.forEach(key -> own.merge(key, 1, Integer::sum));
+        version.incrementAndGet();
     }
 
     void removeOwn(Collection<Long> keys) {

@@ -139,6 +139,10 @@ public final class LocalCache implements NearCacheStatistics {
         values.invalidate(fingerprint, Long.MAX_VALUE);
     }
 
+    boolean drop(Object key, Object value) {
+        return values.remove(key, value);
+    }
+
     void dropAll() {
         values.invalidateAll(Long.MAX_VALUE);
     }

@@ -227,10 +227,10 @@ final class LocalMap {
         return true;
     }
 
-    /** Returns whether the key had an entry. */
-    synchronized boolean remove(Object key) {
+    /** Returns whether the key had an entry with this very value. */
+    synchronized boolean remove(Object key, @Nullable Object value) {
         var entry = byKey.get(key);
-        return entry != null && drop(entry);
+        return entry != null && entry.value == value && drop(entry);
     }
 
     /** Removes the entries that have this fingerprint and a lower stamp. */

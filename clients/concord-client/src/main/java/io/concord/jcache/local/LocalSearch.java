@@ -10,6 +10,7 @@ import io.concord.core.protocol.readable.LocalMatches;
 import io.concord.core.protocol.readable.Matches;
 import io.concord.core.protocol.readable.ReadableKey;
 import io.concord.core.protocol.readable.Structure;
+import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.codec.Labelled;
 import io.concord.jcache.codec.LiveObjects;
 import io.concord.jcache.codec.LongKeys;
@@ -68,7 +69,8 @@ public record LocalSearch(LocalEntries entries, CacheActivity activity) {
         for (var each = entries.cache.live(since).iterator(); isComplete && each.hasNext() && !matches.isFull(); ) {
             var entry = each.next();
             var name = name(entry);
-            if ((query.tag().isEmpty() || hasTag.test(entry))
+            if (!(entry.value() instanceof DerivedValue derived && derived.isOutdated())
+                    && (query.tag().isEmpty() || hasTag.test(entry))
                     && (query.storedKey().isEmpty() || query.storedKey().equals(name))) {
                 matches.offer(
                         entry, key(entry, name), hasSearchAsTag.test(entry) ? List.of(query.search()) : List.of());
@@ -105,7 +107,7 @@ public record LocalSearch(LocalEntries entries, CacheActivity activity) {
 
     private LocalMatches.Row row(LocalMap.Entry entry, EntryQuery query) {
         var value = Excerpt.of(
-                LiveObjects.of(entry.value()),
+                LiveObjects.of(DerivedValue.plain(entry.value())),
                 entity -> entry.value() instanceof Labelled row ? activity.properties(row.label(), entity) : List.of());
         var name = name(entry);
         return new LocalMatches.Row(

@@ -3,6 +3,7 @@ package io.concord.jcache.local;
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
 import io.concord.core.model.Tags;
+import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.jcache.operation.Caller;
 import io.concord.jcache.operation.CallerThread;
@@ -120,7 +121,8 @@ public record LocalSlot(
     }
 
     private LocalValue weighed(Object value, Set<String> tags) {
-        long weight = entries.weigh(key, value, () -> state.policy().weight(key, value));
+        var plain = DerivedValue.plain(value);
+        long weight = entries.weigh(key, plain, () -> state.policy().weight(key, plain));
         return new LocalValue(value, tags.isEmpty() ? Tags.NONE : Tags.of(tags), weight, NO_DIGEST);
     }
 

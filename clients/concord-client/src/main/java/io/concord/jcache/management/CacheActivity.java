@@ -2,6 +2,7 @@ package io.concord.jcache.management;
 
 import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.protocol.readable.EntryQuery;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
@@ -32,6 +33,7 @@ public final class CacheActivity {
     private final Map<Count, LongAdder> counted = new EnumMap<>(Count.class);
     private final Map<Count, LongSupplier> others = new ConcurrentHashMap<>();
     private final Map<String, List<String>> properties = new ConcurrentHashMap<>();
+    private final Map<String, LongAdder> tables = new ConcurrentHashMap<>();
     private final LongAdder loadNanos = new LongAdder();
     private volatile @Nullable Problem problem;
     private volatile UnaryOperator<String> answerer = question -> "";
@@ -102,6 +104,18 @@ public final class CacheActivity {
     String recentProblem() {
         var last = problem;
         return last != null && System.nanoTime() - last.nanoTime() < PROBLEM_NANOS ? last.text() : "";
+    }
+
+    /** See {@link io.concord.jcache.api.LocalState#noteTable}. */
+    public void noteTable(String table, int evicted) {
+        tables.computeIfAbsent(table, first -> new LongAdder()).add(evicted);
+    }
+
+    List<InstanceReport.Table> tables() {
+        return tables.entrySet().stream()
+                .map(table -> new InstanceReport.Table(
+                        table.getKey(), table.getValue().sum()))
+                .toList();
     }
 
     /** Sets the function that answers questions about the local values. It runs on a background thread. */

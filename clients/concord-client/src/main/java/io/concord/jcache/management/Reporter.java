@@ -154,7 +154,8 @@ public final class Reporter implements AutoCloseable {
                         counts,
                         status.localEntries(),
                         source.activity.recentProblem(),
-                        status.closed()));
+                        status.closed(),
+                        source.activity.tables()));
                 source.reported = source.reported.plus(counts);
                 source.reportedStatus = status;
             }

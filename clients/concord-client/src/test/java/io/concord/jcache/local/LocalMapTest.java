@@ -125,7 +125,10 @@ class LocalMapTest {
                         .removeIf(entry -> entry.stamp() < stamp
                                 && IntStream.of(entry.fingerprints()).anyMatch(own -> own == fingerprint));
             } else if (kind < 30) {
-                assertThat(map.remove(key)).isEqualTo(model.remove(key) != null);
+                assertThat(map.remove(key, "another value")).isFalse();
+                var removed = model.remove(key);
+                assertThat(map.remove(key, removed == null ? null : removed.value()))
+                        .isEqualTo(removed != null);
             } else {
                 var entry = entry(key, stamp, fingerprint, random.nextInt(30));
                 map.put(entry, now, old -> old == null || old.stamp() < stamp);

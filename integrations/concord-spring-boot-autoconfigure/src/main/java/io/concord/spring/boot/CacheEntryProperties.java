@@ -39,6 +39,7 @@ import org.springframework.util.unit.DataSize;
  * @param contents Whether callers that may read the cache can look at its local keys and values: 'visible' (default) or 'private'.
  * @param verify Share of the hits, from 0 (default) to 1, for which the method runs as well. Wrong values are logged and evicted. The
  *     method must have no side effects.
+ * @param followDatabase Whether a change of a table evicts the results that were read from it. Needs concord-jdbc and local values.
  */
 public record CacheEntryProperties(
         @Nullable Duration timeToLive,
@@ -56,11 +57,12 @@ public record CacheEntryProperties(
         @Nullable Duration timeToIdle,
         @Nullable Values values,
         @Nullable String contents,
-        @Nullable Double verify) {
+        @Nullable Double verify,
+        @Nullable Boolean followDatabase) {
     @ConstructorBinding
     public CacheEntryProperties {}
 
-    /** Creates settings that take {@code contents} and {@code verify} from the defaults. */
+    /** Creates settings that take {@code contents}, {@code verify} and {@code followDatabase} from the defaults. */
     public CacheEntryProperties(
             @Nullable Duration timeToLive,
             @Nullable String keyPrefix,
@@ -91,6 +93,7 @@ public record CacheEntryProperties(
                 shareValues,
                 timeToIdle,
                 values,
+                null,
                 null,
                 null);
     }
@@ -209,7 +212,8 @@ public record CacheEntryProperties(
                 settings.readsRenew(),
                 settings.values(),
                 settings.onUnavailableSet(),
-                settings.verify());
+                settings.verify(),
+                Objects.requireNonNullElse(followDatabase, settings.followDatabase()));
     }
 
     /** Changes one setting. If the value is refused, the exception names its property. */

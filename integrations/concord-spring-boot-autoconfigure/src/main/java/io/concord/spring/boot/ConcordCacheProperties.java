@@ -2,6 +2,7 @@ package io.concord.spring.boot;
 
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManagerBuilder;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 
 /**
@@ -66,9 +68,11 @@ public record ConcordCacheProperties(
      */
     void applyTo(ConcordCacheManagerBuilder builder, List<String> names) {
         var all = defaults.over(CacheSettings.DEFAULTS, PREFIX + ".defaults");
+        requireLocal(all, defaults.values(), "defaults");
         builder.cacheDefaults(all).initialCacheNames(new LinkedHashSet<>(names));
         caches.forEach((name, own) -> {
             var settings = settingsOf(name, all);
+            requireLocal(settings, own.values(), "caches." + name);
             if (CachePatterns.isPattern(name)) {
                 builder.withCaches(name, before -> own.over(before, PREFIX + ".caches." + name));
             } else {
@@ -87,6 +91,16 @@ public record ConcordCacheProperties(
         }
         if (enableStatistics) {
             builder.enableStatistics();
+        }
+    }
+
+    private static void requireLocal(CacheSettings settings, @Nullable Values values, String owner) {
+        if (settings.followDatabase() && values == Values.SHARED) {
+            throw new InvalidConfigurationPropertyValueException(
+                    PREFIX + "." + owner + ".values",
+                    "shared",
+                    "Only local values can follow the database. Set values=local, or " + PREFIX + "." + owner
+                            + ".follow-database=false.");
         }
     }
 

@@ -1,0 +1,67 @@
+package io.concord.jcache.local;
+
+import io.concord.jcache.api.LocalState;
+import io.concord.jcache.result.ResultState;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Shows an adapter the state of a local cache. */
+public record LocalView(LocalEntries entries, ResultState state) implements LocalState {
+    @Override
+    public KeyChanges changesOf(Object key) {
+        var name = entries.keys().name(entries.shared.stored(key)).name();
+        int fingerprint = name.fingerprint();
+        return new KeyChanges() {
+            @Override
+            public boolean isChangedSince(long stamp) {
+                return entries.isInvalidatedSince(fingerprint, stamp);
+            }
+
+            @Override
+            public boolean isSettled() {
+                return state.isSettled(name);
+            }
+        };
+    }
+
+    @Override
+    public long version() {
+        return state.isSettled() ? entries.cache.changed.version() : -1;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return entries.isLeased();
+    }
+
+    /** A notice is applied before it is sent. */
+    @Override
+    public CompletionStage<?> applyOwnChanges() {
+        return entries.subscription.isDirect() ? CompletableFuture.completedFuture(true) : entries.shared.afterMiss();
+    }
+
+    @Override
+    public String identity() {
+        return entries.subscription.connection().clusterId() + " " + entries.cache.namespace();
+    }
+
+    @Override
+    public boolean drop(Object key, Object value) {
+        return entries.cache.drop(entries.shared.stored(key), value);
+    }
+
+    @Override
+    public void rejectHit() {
+        entries.shared.activity().rejectHit();
+    }
+
+    @Override
+    public void noteProblem(String text) {
+        entries.shared.activity().problem(text);
+    }
+
+    @Override
+    public void noteTable(String table, int evicted) {
+        entries.shared.activity().noteTable(table, evicted);
+    }
+}

@@ -1,0 +1,210 @@
+package io.concord.spring;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
+import io.concord.spring.DatabaseFollower.Basis;
+import io.concord.spring.FollowedValues.Followed;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cache that follows its database. It stores only values whose load was recorded, and checks their tables at each hit. So a change of
+ * a table visits no entry.
+ */
+// Justification: the stages complete with null for a miss.
+@SuppressWarnings("NullAway")
+record FollowedResults(
+        CachedResults stored,
+        FollowedValues values,
+        @Nullable Call call) implements CachedResults {
+    /** A call that wants to know whether such a cache has answered it. It learns that on its own thread. */
+    interface Call {
+        void followedHit();
+    }
+
+    @Override
+    public CachedResults in(CallContext context) {
+        return new FollowedResults(stored.in(context), values, context instanceof Call own ? own : null);
+    }
+
+    /** A cluster that is too old would share the values. */
+    private boolean isUsable() {
+        boolean isLocal = stored.isLocal();
+        if (!isLocal) {
+            values.explain("the cluster is too old for local values; run 'concord upgrade finish' after its upgrade");
+        }
+        return isLocal;
+    }
+
+    private @Nullable Object used(Object key, @Nullable Object found) {
+        var value = found == null ? null : values.use(key, found);
+        if (value != null && call != null) {
+            call.followedHit();
+        }
+        return value;
+    }
+
+    @Override
+    public @Nullable Object get(Object key) {
+        return isUsable() ? used(key, stored.get(key)) : null;
+    }
+
+    /** The first round may drop an outdated value. The callers then share a load in the second. */
+    @Override
+    public Object get(Object key, Supplier<Object> loader) {
+        var own = new AtomicReference<Followed>();
+        for (int round = 0; round < 2 && isUsable(); round++) {
+            var found = stored.get(key, () -> {
+                var basis = new AtomicReference<Basis>();
+                own.set(new Followed(
+                        FollowedLoads.record(values.follower, false, loader::get, basis::set), basis.get()));
+                return own.get();
+            });
+            var value = own.get() == null ? used(key, found) : ofOwnLoad(key, own.get());
+            if (value != null) {
+                return value;
+            }
+        }
+        return loader.get();
+    }
+
+    private Object ofOwnLoad(Object key, Followed loaded) {
+        values.keeps(key, loaded);
+        return loaded.value();
+    }
+
+    /** Only the caller's thread knows its transaction, so a late answer is a miss. */
+    @Override
+    public CompletionStage<@Nullable Object> getAsync(Object key) {
+        if (!isUsable()) {
+            return completedFuture(null);
+        }
+        var read = stored.getAsync(key).toCompletableFuture();
+        boolean isHere = read.isDone();
+        return read.thenApply(found -> isHere ? used(key, found) : null);
+    }
+
+    @Override
+    public CompletionStage<Object> getAsync(Object key, Supplier<CompletionStage<Object>> loader, Executor executor) {
+        return isUsable()
+                ? getAsync(key, loader, executor, () -> getAsync(key, loader, executor, loader))
+                : loader.get();
+    }
+
+    private CompletionStage<Object> getAsync(
+            Object key,
+            Supplier<CompletionStage<Object>> loader,
+            Executor executor,
+            Supplier<CompletionStage<Object>> ifRefused) {
+        var own = new AtomicReference<Followed>();
+        Supplier<CompletionStage<Object>> recorded = () -> {
+            var basis = new AtomicReference<Basis>();
+            return FollowedLoads.record(values.follower, true, loader::get, basis::set)
+                    .thenApply(value -> own.updateAndGet(none -> new Followed(value, basis.get())));
+        };
+        Function<Object, CompletionStage<Object>> judged = found -> {
+            var value = own.get() == null ? used(key, found) : ofOwnLoad(key, own.get());
+            return value == null ? ifRefused.get() : completedFuture(value);
+        };
+        var read = stored.getAsync(key, recorded, executor).toCompletableFuture();
+        return read.isDone() ? read.thenCompose(judged) : read.thenComposeAsync(judged, executor);
+    }
+
+    @Override
+    public CompletionStage<?> fill(Object key, Object value, long stamp) {
+        if (!(value instanceof Followed loaded)) {
+            values.explain("its load was not recorded; use @Cacheable through a proxy of Spring, or get(key, loader)");
+            return completedFuture(false);
+        }
+        return isUsable() && values.keeps(key, loaded) ? stored.fill(key, loaded, stamp) : completedFuture(false);
+    }
+
+    @Override
+    public CompletionStage<?> put(Object key, Object value, Set<String> tags) {
+        refusePut();
+        return evict(key);
+    }
+
+    @Override
+    public CompletionStage<?> fillOrEvict(Object key, Object value, long stamp) {
+        return put(key, value, Set.of());
+    }
+
+    @Override
+    public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
+        refusePut();
+        return completedFuture(get(key));
+    }
+
+    private void refusePut() {
+        values.explain("the tables behind a put are unknown. Load with @Cacheable or get(key, loader), or set"
+                + " follow-database=false for this cache");
+    }
+
+    @Override
+    public boolean isLocal() {
+        return stored.isLocal();
+    }
+
+    @Override
+    public CompletionStage<?> whenReady() {
+        return stored.whenReady();
+    }
+
+    @Override
+    public void countLoad(long sinceNanos) {
+        stored.countLoad(sinceNanos);
+    }
+
+    @Override
+    public long stamp() {
+        return stored.stamp();
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotKey(Object key) {
+        return stored.snapshotKey(key);
+    }
+
+    @Override
+    public CompletionStage<Boolean> evict(Object key) {
+        return stored.evict(key);
+    }
+
+    @Override
+    public CompletionStage<Boolean> clear() {
+        return stored.clear();
+    }
+
+    @Override
+    public void expectChange(@Nullable Object key, boolean isCertain) {
+        stored.expectChange(key, isCertain);
+    }
+
+    @Override
+    public CompletionStage<?> beforeTagEviction() {
+        return stored.beforeTagEviction();
+    }
+
+    @Override
+    public void repeatTagEviction(String tag) {
+        stored.repeatTagEviction(tag);
+    }
+
+    @Override
+    public void evictTagLater(String tag) {
+        stored.evictTagLater(tag);
+    }
+
+    @Override
+    public CompletionStage<?> flush() {
+        return stored.flush();
+    }
+}

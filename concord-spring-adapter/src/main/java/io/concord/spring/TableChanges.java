@@ -1,0 +1,124 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.LocalState;
+import java.util.Collection;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells all instances which tables have changed, for a {@link DatabaseFollower}. Each table is a key without a value in one local
+ * cache, so its change has the speed and the guarantees of an eviction. Thread-safe.
+ */
+public final class TableChanges {
+    /** The name of that cache. */
+    public static final String CACHE = "concord-tables";
+
+    private final MethodCache cache;
+    private final LocalState state;
+
+    /** The changes of one commit. */
+    public final class Commit {
+        private final CacheTransaction changes = CacheTransaction.collecting(null);
+
+        private Commit(Collection<String> tables) {
+            var results = cache.in(context(changes));
+            for (var table : tables) {
+                changes.write(false, () -> results.evict(table), sent -> join(cache.awaited(sent, false)));
+            }
+        }
+
+        /** Call it before the database commits. With {@code on-unavailable=fail}, it throws during an outage, after the end. */
+        public void announce() {
+            try {
+                changes.beforeCommit();
+                Forecast.await(changes.announce());
+            } catch (RuntimeException e) {
+                changes.end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});
+                throw e;
+            }
+        }
+
+        /** Returns when no instance uses the old values. During an outage, the evictions are resent later. */
+        public void end() {
+            join(changes.end(CacheTransaction.Outcome.COMMITTED, CompletableFuture::join));
+            if (!cache.isOffline()) {
+                join(state.applyOwnChanges());
+            }
+        }
+    }
+
+    TableChanges(MethodCache cache) {
+        this.cache = cache;
+        this.state = cache.results
+                .localState()
+                .orElseThrow(() -> new IllegalStateException("cache '" + CACHE + "' needs values=local"));
+    }
+
+    private static CallContext context(@Nullable CacheTransaction changes) {
+        return new CallContext.Fixed(changes, OptionalLong.empty(), null, false, false);
+    }
+
+    /** An interrupt must not end the wait for a committed change. */
+    private static void join(CompletionStage<?> stage) {
+        try {
+            stage.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw Stages.unchecked(Stages.cause(e));
+        }
+    }
+
+    public LocalState.KeyChanges of(String table) {
+        return state.changesOf(table);
+    }
+
+    /** See {@link LocalState#isCurrent}. Waits for the cluster unless it is unavailable, or this thread must not block. */
+    public boolean isCurrent() {
+        if (!state.isCurrent()) {
+            var ready = cache.results.whenReady();
+            if (!Retrievals.isOnNonBlockingThread()) {
+                join(ready);
+            }
+            return state.isCurrent() && !cache.isOffline();
+        }
+        return !cache.isOffline();
+    }
+
+    /** See {@link LocalState#version}. */
+    public long version() {
+        return state.version();
+    }
+
+    /** See {@link LocalState#identity}. */
+    public String identity() {
+        return state.identity();
+    }
+
+    /** Returns the stamp for data that is read from now on. */
+    public long stamp() {
+        return cache.results.stamp();
+    }
+
+    /** Returns the stamp for data that is as old as this {@link System#nanoTime}. */
+    public long stampAt(long nanos) {
+        return cache.results.stampAt(nanos);
+    }
+
+    /** The caller must {@linkplain Commit#end end} it. */
+    public Commit commit(Collection<String> tables) {
+        return new Commit(tables);
+    }
+
+    /** Evicts tables, and throws unless all instances have confirmed that. */
+    public void evict(Collection<String> tables) {
+        var results = cache.in(context(null));
+        join(CompletableFuture.allOf(tables.stream()
+                .map(table -> results.evict(table).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new)));
+        join(state.applyOwnChanges());
+    }
+}

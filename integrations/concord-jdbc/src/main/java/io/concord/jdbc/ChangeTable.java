@@ -1,0 +1,74 @@
+package io.concord.jdbc;
+
+import io.concord.spring.TableChanges;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+
+/**
+ * Reads the rows that the triggers write. Every instance evicts their tables, and then deletes exactly those rows. So a row that is gone
+ * has been evicted everywhere. One further row names the caches that own the table: others would delete its rows unseen.
+ *
+ * @param name quoted
+ */
+record ChangeTable(Catalog catalog, String name, TableChanges changes) {
+    private static final long OWNER = -1;
+
+    /** MariaDB scans the table for a list of 1,000 ids, and then waits for open writers. */
+    private static final int ROWS_MAX = 900;
+
+    /** Returns whether all rows were read. */
+    boolean evictAndDelete(Connection connection) throws SQLException {
+        var ids = new ArrayList<String>();
+        var tables = new HashSet<String>();
+        String owner = null;
+        try (var statement = connection.createStatement()) {
+            statement.setQueryTimeout(Dialect.QUERY_SECONDS_MAX);
+            try (var rows = statement.executeQuery(
+                    "select id, table_name, operation from " + name + " order by id limit " + ROWS_MAX)) {
+                while (rows.next()) {
+                    if (rows.getLong(1) == OWNER) {
+                        owner = rows.getString(2);
+                    } else {
+                        ids.add(rows.getString(1));
+                        tables.addAll(catalog.changedBy(rows.getString(2), Operation.STORED.get(rows.getInt(3))));
+                    }
+                }
+            }
+            if (owner == null) {
+                claim(connection);
+                return false;
+            }
+            requireOwner(owner);
+            if (!ids.isEmpty()) {
+                changes.evict(tables);
+                var rows = catalog.dialect.isMysql() ? "c from " + name + " c force index (primary)" : "from " + name;
+                statement.executeUpdate("delete " + rows + " where id in (" + String.join(",", ids) + ")");
+            }
+        }
+        return ids.size() < ROWS_MAX - 1;
+    }
+
+    /** An earlier owner may have deleted rows, so every table counts as changed. */
+    private void claim(Connection connection) throws SQLException {
+        var rows = name + " (id, table_name, operation) values (default, ?, 0), (" + OWNER + ", ?, 0)";
+        try (var claim = connection.prepareStatement(
+                catalog.dialect.isMysql()
+                        ? "insert ignore into " + rows
+                        : "insert into " + rows + " on conflict do nothing")) {
+            claim.setString(1, Effect.EVERY_TABLE);
+            claim.setString(2, changes.identity());
+            claim.executeUpdate();
+        }
+    }
+
+    private void requireOwner(String owner) {
+        if (!owner.equals(changes.identity())) {
+            throw new CannotFollowException(
+                    "its changes belong to another cluster or cache-prefix (" + owner + ", and this is "
+                            + changes.identity() + ")",
+                    "Use that one. If it is gone, run: delete from " + name + " where id = " + OWNER);
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.concord.jdbc;
+
+import io.concord.jdbc.Fact.Kind;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.util.DigestUtils;
+
+/** The change table and the triggers that report outside changes: which ones a catalog needs, and the SQL that adds and removes them. */
+final class Triggers {
+    static final String TABLE = "concord_changes";
+
+    private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9_]{1,48}");
+
+    private final Catalog catalog;
+    private final Dialect dialect;
+    private final String schema;
+    private final String user;
+
+    /** @param tables the followed tables whose changes it reports */
+    private record Trigger(Fact table, String name, Operation operation, Set<String> tables) {}
+
+    Triggers(Catalog catalog) {
+        var home = catalog.all(Kind.HOME).findAny().orElse(new Fact(Kind.HOME, "", "", ""));
+        this.catalog = catalog;
+        this.dialect = catalog.dialect;
+        this.schema = changeTable().orElse(home).schema();
+        this.user = home.name();
+    }
+
+    private Optional<Fact> changeTable() {
+        return catalog.all(Kind.TABLE)
+                .filter(table -> table.name().equals(TABLE))
+                .min(Comparator.comparing(Fact::schema));
+    }
+
+    boolean hasTable() {
+        return changeTable().isPresent();
+    }
+
+    /** Returns the quoted name of the change table. */
+    String table() {
+        return dialect.quoted(schema, TABLE);
+    }
+
+    /** PostgreSQL has one trigger for all operations, and fires it for cascades. MariaDB does neither. */
+    private List<Trigger> needed() {
+        var operations = dialect.isMysql() ? List.of(Operation.values()) : List.of(Operation.INSERT);
+        return catalog.all(Kind.TABLE)
+                .sorted(Comparator.comparing(Fact::schema).thenComparing(Fact::name))
+                .filter(table -> !table.name().equals(TABLE))
+                .flatMap(table -> operations.stream()
+                        .map(operation -> new Trigger(
+                                table,
+                                name(table, operation),
+                                operation,
+                                catalog.changedBy(table.name(), operation).stream()
+                                        .filter(catalog::isFollowed)
+                                        .collect(Collectors.toSet()))))
+                .filter(trigger -> !trigger.tables().isEmpty())
+                .toList();
+    }
+
+    private String name(Fact table, Operation operation) {
+        if (!dialect.isMysql()) {
+            return TABLE;
+        }
+        var own = PLAIN_NAME.matcher(table.name()).matches()
+                ? table.name()
+                : DigestUtils.md5DigestAsHex(table.name().getBytes(StandardCharsets.UTF_8));
+        return "concord_" + operation.name().toLowerCase(Locale.ROOT) + "_" + own;
+    }
+
+    private List<Trigger> missing() {
+        var present = catalog.all(Kind.REPORTER)
+                .map(fact -> List.of(fact.schema(), fact.name(), nameOf(fact)))
+                .collect(Collectors.toSet());
+        return needed().stream()
+                .filter(one -> !hasTable()
+                        || !present.contains(
+                                List.of(one.table().schema(), one.table().name(), one.name())))
+                .toList();
+    }
+
+    private static String nameOf(Fact reporter) {
+        return reporter.detail().split(" ", 2)[0];
+    }
+
+    /** Returns the followed tables of which some changes are not reported. */
+    Set<String> unreported() {
+        return missing().stream().flatMap(trigger -> trigger.tables().stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns the statements that add what is missing. */
+    List<String> additions() {
+        return creation(missing(), !hasTable());
+    }
+
+    /** Returns the statements for a database that has nothing yet. */
+    List<String> creation() {
+        return creation(needed(), true);
+    }
+
+    private List<String> creation(List<Trigger> triggers, boolean withTable) {
+        var statements = new ArrayList<String>();
+        if (withTable) {
+            statements.addAll(dialect.isMysql() ? List.of(mariadbTable()) : postgresqlTable());
+        }
+        for (var trigger : triggers) {
+            statements.add(drop(trigger.table(), trigger.name()));
+            statements.addAll(dialect.isMysql() ? List.of(mariadb(trigger)) : postgresql(trigger));
+        }
+        return statements;
+    }
+
+    private String mariadbTable() {
+        return "create table if not exists " + dialect.quoted(TABLE) + " (id bigint auto_increment primary key,"
+                + " table_name varchar(400) character set utf8mb4 not null, operation smallint not null) engine=InnoDB";
+    }
+
+    /** A script names no database, so that it suits each stage. Hex digits are safe in every SQL mode. */
+    private String mariadb(Trigger trigger) {
+        var name = trigger.table().name();
+        var text = PLAIN_NAME.matcher(name).matches()
+                ? "'" + name + "'"
+                : "_utf8mb4 x'" + HexFormat.of().formatHex(name.getBytes(StandardCharsets.UTF_8)) + "'";
+        return "create trigger %s after %s on %s for each row insert into %s (table_name, operation) values (%s, %d)"
+                .formatted(
+                        dialect.quoted(trigger.name()),
+                        trigger.operation().name().toLowerCase(Locale.ROOT),
+                        dialect.quoted(name),
+                        dialect.quoted(TABLE),
+                        text,
+                        Operation.STORED.indexOf(trigger.operation()));
+    }
+
+    /** The function runs as its owner, so other writers need no privilege. It writes one row for each table and transaction. */
+    private List<String> postgresqlTable() {
+        var body = ("begin if current_setting('concord.changed_' || tg_relid, true) is distinct from 'yes' then"
+                        + " insert into %s (table_name, operation) values (tg_table_name, 0);"
+                        + " perform set_config('concord.changed_' || tg_relid, 'yes', true); end if; return null; end")
+                .formatted(table());
+        return List.of(
+                "create table if not exists " + table() + " (id bigint generated by default as identity primary key,"
+                        + " table_name text not null, operation smallint not null)",
+                "grant select, insert, delete on " + table() + " to " + dialect.quoted(user),
+                "create or replace function " + table() + "() returns trigger language plpgsql security definer"
+                        + " set search_path = pg_catalog, pg_temp as '" + body.replace("'", "''") + "'");
+    }
+
+    private List<String> postgresql(Trigger trigger) {
+        var target = dialect.quoted(trigger.table().schema(), trigger.table().name());
+        return List.of(
+                "create trigger " + TABLE + " after insert or update or delete or truncate on " + target
+                        + " for each statement execute function " + table() + "()",
+                "alter table " + target + " enable always trigger " + TABLE);
+    }
+
+    private String drop(Fact table, String trigger) {
+        return "drop trigger if exists " + dialect.quoted(trigger)
+                + (dialect.isMysql() ? "" : " on " + dialect.quoted(table.schema(), table.name()));
+    }
+
+    /** Returns the statements that remove everything, also the triggers of tables that are no longer listed. */
+    List<String> removal() {
+        if (!dialect.isMysql()) {
+            return List.of("drop function if exists " + table() + "() cascade", "drop table if exists " + table());
+        }
+        var triggers = Stream.concat(
+                needed().stream().map(trigger -> drop(trigger.table(), trigger.name())),
+                catalog.all(Kind.REPORTER).map(fact -> drop(fact, nameOf(fact))));
+        return Stream.concat(triggers.distinct().sorted(), Stream.of("drop table if exists " + dialect.quoted(TABLE)))
+                .toList();
+    }
+
+    static String script(List<String> statements) {
+        return statements.stream().map(statement -> "\n" + statement + ";").collect(Collectors.joining());
+    }
+
+    /** Adds what is missing. Writers queue behind a statement that waits for its lock, so it gives up soon. */
+    void install(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            if (dialect.isMysql()) {
+                for (var sql : additions()) {
+                    statement.execute("set statement lock_wait_timeout = 1 for " + sql);
+                }
+            } else {
+                // One string is one transaction.
+                statement.execute("set local lock_timeout = '1s';" + script(additions()));
+            }
+        }
+    }
+}

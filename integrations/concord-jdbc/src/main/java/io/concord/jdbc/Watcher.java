@@ -1,0 +1,230 @@
+package io.concord.jdbc;
+
+import io.concord.jdbc.ConcordDatabaseProperties.Initialization;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The thread that keeps the catalog of a {@link Database} current, and reads its change table. It borrows a connection for each round. */
+final class Watcher implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Watcher.class.getName());
+
+    /** Without triggers, only a change of the schema from outside needs this check. */
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long INSTALL_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int FIRST_ROUNDS = 3;
+
+    private final Database database;
+    private final DataSource source;
+    private final ConcordDatabaseProperties settings;
+    private final Thread thread = new Thread(this::run, "concord-database");
+    private final Truncations truncations = new Truncations();
+    private volatile boolean isClosed;
+
+    // Only one thread at a time uses these.
+    private Set<Fact> version = Set.of();
+    private @Nullable ChangeTable changeTable;
+    private boolean followsOutside;
+    private boolean isIncomplete;
+    private long checkedNanos;
+    private long installNanos = System.nanoTime();
+    private String failure = "";
+
+    Watcher(Database database, DataSource source, ConcordDatabaseProperties settings) {
+        this.database = database;
+        this.source = source;
+        this.settings = settings;
+        thread.setDaemon(true);
+    }
+
+    /**
+     * Runs the first rounds on this thread, so that the first calls are cached. An unavailable database or cluster does not stop it.
+     *
+     * @throws CannotFollowException if the settings do not suit the database
+     */
+    void start() {
+        try {
+            for (int round = 0; round < FIRST_ROUNDS && !round(); round++) {
+                LOG.log(Level.DEBUG, "the change table needs another round");
+            }
+        } catch (SQLException | RuntimeException e) {
+            if (e instanceof CannotFollowException refusal && !database.isKnown()) {
+                throw refusal;
+            }
+            failed(e);
+        }
+        thread.start();
+    }
+
+    private void run() {
+        while (!isClosed) {
+            boolean isComplete = true;
+            try {
+                isComplete = round();
+            } catch (SQLException | RuntimeException e) {
+                failed(e);
+            }
+            if (isComplete) {
+                LockSupport.parkNanos(settings.pause().toNanos());
+            }
+        }
+    }
+
+    private void failed(Exception e) {
+        var text = String.valueOf(e.getMessage());
+        if (!isClosed && (failure.isEmpty() || (e instanceof CannotFollowException && !text.equals(failure)))) {
+            LOG.log(
+                    Level.WARNING,
+                    e instanceof CannotFollowException
+                            ? text + " Until then, the methods of following caches run."
+                            : "The changes of the database cannot be read. If that lasts, the methods of following caches run: "
+                                    + text);
+        }
+        failure = text;
+    }
+
+    /** Returns false if the next round is due at once. */
+    private boolean round() throws SQLException {
+        long began = System.nanoTime();
+        boolean isConnected = database.changes().isCurrent();
+        long checkNanos = followsOutside ? settings.lag().toNanos() / 3 : CHECK_NANOS;
+        boolean checks =
+                !database.isKnown() || began - checkedNanos >= checkNanos || (isConnected && database.hasOldCatalog());
+        if (!checks && !(isConnected && changeTable != null)) {
+            return true;
+        }
+        try (var connection = ObservedDataSources.unobserved(source)) {
+            connection.setAutoCommit(true);
+            if (checks) {
+                check(connection);
+                checkedNanos = began;
+            }
+            var table = changeTable;
+            if (table != null && isConnected) {
+                if (!table.evictAndDelete(connection)) {
+                    return false;
+                }
+                database.caughtUp(checkedNanos);
+            }
+        }
+        if (!failure.isEmpty() && isConnected) {
+            failure = "";
+            LOG.log(Level.INFO, "The changes of the database are read again");
+        }
+        return true;
+    }
+
+    private void check(Connection connection) throws SQLException {
+        refresh(connection);
+        if (isIncomplete
+                && settings.initializeSchema() == Initialization.ALWAYS
+                && System.nanoTime() - installNanos >= 0) {
+            try {
+                new Triggers(database.catalog()).install(connection);
+            } catch (SQLException e) {
+                installNanos = System.nanoTime() + INSTALL_PAUSE_NANOS;
+                LOG.log(Level.WARNING, "The triggers were not created, and will be tried again: " + e.getMessage());
+            }
+            refresh(connection);
+        }
+        var catalog = database.catalog();
+        if (followsOutside
+                && catalog.dialect.isMysql()
+                && truncations.haveHappened(connection, catalog, database.changes())) {
+            database.forgetAll();
+        }
+    }
+
+    private void refresh(Connection connection) throws SQLException {
+        long stamp = database.changes().stamp();
+        var dialect = Dialect.of(connection.getMetaData());
+        var present = dialect.version(connection);
+        var catalog = present.isEmpty() || !present.equals(version)
+                ? new Catalog(dialect, dialect.facts(connection), settings.tables())
+                : database.catalog();
+        if (database.isKnown() && catalog.facts.equals(database.catalog().facts)) {
+            database.confirm(stamp);
+        } else {
+            adopt(catalog, stamp, Database.addressOf(connection));
+        }
+        version = present;
+    }
+
+    private void adopt(Catalog catalog, long stamp, String address) {
+        var triggers = new Triggers(catalog);
+        followsOutside = followsOutside(catalog.dialect, triggers);
+        var unreported = followsOutside ? triggers.unreported() : Set.<String>of();
+        if (!database.isKnown()) {
+            introduce(catalog, triggers);
+        }
+        if (!unreported.isEmpty() && !isIncomplete && settings.initializeSchema() != Initialization.ALWAYS) {
+            LOG.log(
+                    Level.WARNING,
+                    "Results of " + new TreeSet<>(unreported)
+                            + " are not cached, because outside changes would not be seen. Run this SQL,"
+                            + " or set concord.database.initialize-schema=always:"
+                            + Triggers.script(triggers.additions()));
+        }
+        isIncomplete = !unreported.isEmpty();
+        changeTable = followsOutside && triggers.hasTable()
+                ? new ChangeTable(catalog, triggers.table(), database.changes())
+                : null;
+        database.adopt(new Database.Schema(catalog, address, followsOutside, unreported, stamp));
+    }
+
+    /** H2 ignores the settings, so that tests can have those of production. */
+    private boolean followsOutside(Dialect dialect, Triggers triggers) {
+        boolean isWanted = settings.maxLag() != null || settings.initializeSchema() == Initialization.ALWAYS;
+        if (dialect == Dialect.MYSQL && isWanted) {
+            throw new CannotFollowException(
+                    "outside changes are followed only on PostgreSQL and MariaDB",
+                    "Remove concord.database.max-lag and concord.database.initialize-schema");
+        }
+        return hasTriggers(dialect) && (isWanted || triggers.hasTable());
+    }
+
+    private static boolean hasTriggers(Dialect dialect) {
+        return dialect == Dialect.POSTGRESQL || dialect == Dialect.MARIADB;
+    }
+
+    private void introduce(Catalog catalog, Triggers triggers) {
+        LOG.log(
+                Level.INFO,
+                "Caches follow the tables " + settings.tables()
+                        + (followsOutside
+                                ? ", with outside changes after "
+                                        + settings.lag().toMillis() + " ms at most"
+                                : ". Only the application's own changes are seen"));
+        if (!catalog.unknownTables().isEmpty()) {
+            LOG.log(
+                    Level.WARNING,
+                    "concord.database.tables names " + catalog.unknownTables()
+                            + ", but the database has no such table. For a view, list the tables that it reads");
+        }
+        if (settings.initializeSchema() == Initialization.PRINT && hasTriggers(catalog.dialect)) {
+            LOG.log(
+                    Level.INFO,
+                    "The SQL for outside changes:\n-- Add" + Triggers.script(triggers.creation()) + "\n-- Remove"
+                            + Triggers.script(triggers.removal()));
+        }
+    }
+
+    /** Does not interrupt the thread, because that would close the files of an embedded database. */
+    @Override
+    public void close() {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        try {
+            thread.join(settings.lag().toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
