@@ -110,6 +110,17 @@
           <artifactId>concord-spring-adapter</artifactId>
         </dependency>
         <dependency>
+          <groupId>io.concord</groupId>
+          <artifactId>concord-jdbc</artifactId>
+          <version>${project.version}</version>
+          <exclusions>
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>spring-boot-starter-logging</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
           <groupId>org.springframework.data</groupId>
           <artifactId>spring-data-redis</artifactId>
           <version>${spring-data.version}</version>

@@ -51,7 +51,11 @@ final class Postgres {
     }
 
     String url() {
-        return "jdbc:postgresql://" + Machine.HOST + ":" + port + "/postgres?user=benchmark";
+        return url("postgres");
+    }
+
+    String url(String database) {
+        return "jdbc:postgresql://" + Machine.HOST + ":" + port + "/" + database + "?user=benchmark";
     }
 
     void execute(String sql) throws SQLException {
