@@ -47,6 +47,16 @@ class NodeSubscribersTest {
             confirmed.join();
             assertThat(node.log().localView().subscriptions().all()).hasSize(1);
 
+            // This comes before the election, which would excuse the delay.
+            writer.write(EVICT).join();
+            var delays = node.subscribers().delaysWithin(Duration.ofMinutes(10));
+            assertThat(StoreFacts.of(node.log().localView(), 0, delays).toString())
+                    .contains("waited for the local caches of the client 'shop'");
+
+            long next = reader.subscribe(PRICES);
+            await().atMost(NodeCluster.TIMEOUT)
+                    .until(() ->
+                            node.log().localView().subscriptions().find(next).isPresent());
             long stamp = node.log().localView().stamp();
             var unconfirmed = writer.write(EVICT);
             await().pollInterval(Duration.ofMillis(5))
@@ -54,11 +64,7 @@ class NodeSubscribersTest {
                     .until(() -> node.log().localView().stamp() > stamp);
             cluster.stop(leader);
             unconfirmed.join();
-            var view = node.log().localView();
-            assertThat(view.subscriptions().all()).isEmpty();
-            assertThat(StoreFacts.of(view, 0, node.subscribers().delaysWithin(Duration.ofMinutes(10)))
-                            .toString())
-                    .contains("waited for the local caches of the client 'shop'");
+            assertThat(node.log().localView().subscriptions().all()).isEmpty();
         }
     }
 
