@@ -2,6 +2,7 @@ package io.concord.core.protocol.batch;
 
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
+import io.concord.core.format.FormatException;
 import io.concord.core.operation.CacheNews;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
@@ -123,6 +124,10 @@ final class NoticeFormat {
     }
 
     private static Invalidated withDigests(Invalidated plain, List<Long> digests) {
+        if (digests.size() > plain.slots().size() || !digests.equals(Invalidated.Slot.trimmed(digests))) {
+            throw new FormatException("news has surplus digests: " + digests.size() + " for "
+                    + plain.slots().size() + " keys");
+        }
         var slots = new ArrayList<Invalidated.Slot>(plain.slots().size());
         for (var slot : plain.slots()) {
             slots.add(new Invalidated.Slot(
