@@ -9,6 +9,7 @@ import io.concord.it.ShopOperator;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -26,6 +27,13 @@ class SampleIT {
         this.host = host;
         one = Instance.start(host);
         other = Instance.start(host);
+    }
+
+    /** A start can take longer than the tests wait for a hit. */
+    @BeforeAll
+    void awaitStart() throws Exception {
+        one.get("/greeting");
+        other.get("/greeting");
     }
 
     @AfterAll
