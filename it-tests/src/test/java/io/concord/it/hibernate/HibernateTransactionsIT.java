@@ -11,10 +11,12 @@ import io.concord.jcache.hibernate.ConcordRegionFactory;
 import io.concord.jcache.management.CacheStatistics;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import javax.cache.CacheManager;
 import org.hibernate.CacheMode;
 import org.hibernate.Session;
@@ -80,6 +82,24 @@ class HibernateTransactionsIT {
         });
 
         wallets.assertCurrentUntilCached(id, reader, writer);
+    }
+
+    /** The next holder of a row's lock can run before the commit has returned. So many commits also make the writer busy. */
+    @Test
+    void another_instance_reads_a_change_as_soon_as_the_database_has_committed_it() {
+        var ids = IntStream.range(0, 40).mapToObj(i -> wallets.add()).toList();
+        ids.forEach(id -> Wallets.eventually().until(() -> Wallets.statements(reader, () -> balance(reader, id)) == 0));
+        var seen = new ArrayList<Integer>();
+
+        for (int id : ids) {
+            writer.inTransaction(session -> {
+                // Hibernate calls a synchronization before it tells the cache.
+                session.getTransaction().runAfterCompletion(status -> seen.add(balance(reader, id)));
+                session.find(Wallet.class, id).balance++;
+            });
+        }
+
+        assertThat(seen).hasSameSizeAs(ids).containsOnly(1);
     }
 
     @ParameterizedTest

@@ -51,7 +51,10 @@ final class TransactionContext implements CacheTransactionSynchronization {
     private final StoreConnection connection;
     private final ConcordRegionFactory regions;
     private final Map<RegionCache, RegionChanges> changes = new LinkedHashMap<>();
-    private final ChangeSet changeSet = new ChangeSet();
+
+    /** The database releases its locks before the commit returns. Their next holder would write an old row back. */
+    private final ChangeSet changeSet = ChangeSet.blocking();
+
     private final List<Runnable> waitingFills = new ArrayList<>();
     private final Set<Object> newElements = Collections.newSetFromMap(new IdentityHashMap<>(0));
     private TransactionStart start;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** An open announcement of this instance. Thread-safe. */
 final class Announced implements Relay.Announcement {
@@ -26,7 +27,11 @@ final class Announced implements Relay.Announcement {
     /** Those of the keys and of the will. */
     final Set<LocalCache> caches;
 
+    /** Set if this announcement may take the place of the notice after the commit, while the client is in this state. */
+    volatile @Nullable SubscriberState replacesNoticeIn;
+
     private final Notice notice;
+    private final boolean awaits;
     private final Outbox outbox;
     private volatile Runnable cancelExpiry = () -> {};
 
@@ -34,10 +39,12 @@ final class Announced implements Relay.Announcement {
     /** Completes as {@link Letter#confirmed} does, for the last letter. */
     private CompletableFuture<Long> last = CompletableFuture.completedFuture(Outbox.REFUSED);
 
-    private long expiryNanos;
+    private long sentNanos;
     private boolean hasEnded;
 
-    Announced(long number, NoticeKeys keys, NoticeKeys will, Outbox outbox) {
+    /** @param awaits whether it has arrived only when the other instances have confirmed it */
+    Announced(long number, NoticeKeys keys, NoticeKeys will, boolean awaits, Outbox outbox) {
+        this.awaits = awaits;
         this.keys = keys;
         this.unblock = keys.block();
         this.caches = new LinkedHashSet<>(keys.caches());
@@ -51,14 +58,14 @@ final class Announced implements Relay.Announcement {
     }
 
     /** Sends the announcement, unless it has ended or is under way. */
-    CompletableFuture<Long> begin(long nowNanos, boolean awaits) {
+    CompletableFuture<Long> begin(long nowNanos) {
         var letter = new Letter(notice, caches, awaits);
         synchronized (this) {
             if (hasEnded || !last.isDone()) {
                 return last;
             }
             last = letter.confirmed;
-            expiryNanos = nowNanos + 2 * OPEN_NANOS_MAX;
+            sentNanos = nowNanos;
         }
         outbox.admit(letter);
         outbox.send(letter);
@@ -68,13 +75,17 @@ final class Announced implements Relay.Announcement {
     /** Completes when the leader of a term, or a later one, has the announcement. */
     CompletableFuture<Long> repeat(long term, long nowNanos) {
         return whenAnswered()
-                .thenCompose(
-                        known -> known >= term ? CompletableFuture.completedFuture(known) : begin(nowNanos, false));
+                .thenCompose(known -> known >= term ? CompletableFuture.completedFuture(known) : begin(nowNanos));
     }
 
     /** Returns the term of the leader that has the announcement; 0 for none. */
     synchronized long term() {
         return last.isCompletedExceptionally() ? 0 : last.getNow(0L);
+    }
+
+    /** Returns whether the leader of this term has the announcement, and has not let it expire. */
+    synchronized boolean isOpenIn(long term, long nowNanos) {
+        return term != 0 && term == term() && nowNanos - sentNanos < OWN_EXPIRY_NANOS;
     }
 
     /** Completes with the {@link #term}. */
@@ -93,7 +104,7 @@ final class Announced implements Relay.Announcement {
         long expiry;
         synchronized (this) {
             hasEnded = true;
-            expiry = expiryNanos;
+            expiry = sentNanos + 2 * OPEN_NANOS_MAX;
         }
         return whenAnswered().thenRun(() -> outbox.end(notice.announcement(), expiry));
     }

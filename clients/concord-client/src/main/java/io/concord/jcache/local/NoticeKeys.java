@@ -43,6 +43,18 @@ final class NoticeKeys {
         others.byCache.forEach((cache, names) -> add(cache, names.keySet()));
     }
 
+    boolean containsAll(NoticeKeys others) {
+        for (var other : others.byCache.entrySet()) {
+            var own = byCache.get(other.getKey());
+            var names = other.getValue().keySet();
+            if (own == null
+                    || !(own.isEmpty() || (!names.isEmpty() && own.keySet().containsAll(names)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     Set<LocalCache> caches() {
         return byCache.keySet();
     }

@@ -22,6 +22,7 @@ final class Notifier implements Relay {
     private final Outbox outbox;
     private final Timer timer;
     private final StandingWill standing;
+    private final CommitPace blockedCommits = new CommitPace();
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Announced> open = ConcurrentHashMap.newKeySet();
 
@@ -83,7 +84,12 @@ final class Notifier implements Relay {
         for (var one : ended) {
             endsAreReady = CompletableFuture.allOf(endsAreReady, one.end());
         }
-        var sent = changes.isEmpty() ? DONE : notice(changes, keys, endsAreReady);
+        var sent = changes.isEmpty()
+                ? DONE
+                : needsNotice(changes, keys, ended)
+                        ? notice(changes, keys, endsAreReady)
+                        : CompletableFuture.completedFuture(
+                                complete(changes, ended.get(0).term(), null));
         for (var one : announcements) {
             if (one instanceof StandingWill.Use use) {
                 sent.thenRun(use::release);
@@ -104,6 +110,20 @@ final class Notifier implements Relay {
             keys.invalidate(tick);
             keys.caches().forEach(subscriber.state()::advance);
         });
+    }
+
+    /**
+     * No instance stores blocked keys before their end. A new leader forgets them, but allows no store until this lease is over. So the
+     * end of a block need not be awaited, and can travel with the next one.
+     */
+    private boolean needsNotice(List<OwnChange> changes, NoticeKeys keys, List<Announced> ended) {
+        if (ended.size() != 1 || !subscriber.state().equals(ended.get(0).replacesNoticeIn)) {
+            return true;
+        }
+        var block = ended.get(0);
+        return !block.isOpenIn(subscriber.leasedTerm(keys.caches()), subscriber.connection.nanoTime())
+                || !block.keys.containsAll(keys)
+                || changes.stream().anyMatch(change -> change.check.isStrict());
     }
 
     /** The ends travel with the notice, so that the next load of any instance is stored. */
@@ -142,6 +162,14 @@ final class Notifier implements Relay {
         return begin(changes, true);
     }
 
+    @Override
+    public Announcement blockForCommit(List<Expected> changes) {
+        var state = subscriber.state();
+        var block = begin(changes, true);
+        block.replacesNoticeIn = blockedCommits.noteCommit(subscriber.connection.nanoTime()) ? state : null;
+        return block;
+    }
+
     private Announced begin(List<Expected> changes, boolean awaits) {
         var keys = new NoticeKeys();
         var will = new NoticeKeys();
@@ -153,10 +181,10 @@ final class Notifier implements Relay {
     }
 
     private Announced begin(NoticeKeys keys, NoticeKeys will, boolean awaits) {
-        var announced = new Announced(numbers.incrementAndGet(), keys, will, outbox);
+        var announced = new Announced(numbers.incrementAndGet(), keys, will, awaits, outbox);
         open.add(announced);
         announced.expireBy(timer, () -> end(announced));
-        announced.begin(subscriber.connection.nanoTime(), awaits);
+        announced.begin(subscriber.connection.nanoTime());
         return announced;
     }
 

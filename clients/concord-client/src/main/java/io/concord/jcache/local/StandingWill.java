@@ -15,10 +15,6 @@ import org.jspecify.annotations.Nullable;
  * writer dies. Thread-safe.
  */
 final class StandingWill {
-    /** A writer is busy after this many commits with short gaps. */
-    private static final int BUSY_STREAK = 8;
-
-    private static final long BUSY_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Leaves the last transaction half a minute until the will expires. */
@@ -31,13 +27,12 @@ final class StandingWill {
     private final Timer timer;
     private final Function<NoticeKeys, Announced> begin;
     private final Consumer<Announced> end;
+    private final CommitPace pace = new CommitPace();
 
     // Guarded by this.
     private @Nullable Use present;
     private boolean isBeginning;
-    private long committedNanos;
     private long busyNanos;
-    private int streak;
 
     /** One will. Its users are the transactions that rely on it, and this class until it retires the will. */
     final class Use implements Relay.Announcement {
@@ -80,9 +75,8 @@ final class StandingWill {
         long term = subscriber.leasedTerm(caches);
         var next = new NoticeKeys();
         synchronized (this) {
-            streak = now - committedNanos < BUSY_GAP_NANOS ? Math.min(streak + 1, BUSY_STREAK) : 0;
-            committedNanos = now;
-            busyNanos = streak == BUSY_STREAK ? now : busyNanos;
+            boolean isBusy = pace.noteCommit(now);
+            busyNanos = isBusy ? now : busyNanos;
             var known = present;
             boolean isYoung = known != null && now - known.beganNanos < AGE_NANOS_MAX;
             if (known != null && isYoung && known.will.caches.containsAll(caches)) {
@@ -90,7 +84,7 @@ final class StandingWill {
                 known.users += isAtLeader ? 1 : 0;
                 return isAtLeader ? known : null;
             }
-            if (streak < BUSY_STREAK || term == 0) {
+            if (!isBusy || term == 0) {
                 return null;
             }
             Collection<LocalCache> earlier = known != null && isYoung ? known.will.caches : List.of();

@@ -12,7 +12,25 @@ import java.util.function.BiFunction;
 /** The open announcements of one call or transaction, by their relays. Thread-safe. */
 final class Announcements {
     private final Map<Relay, List<Announcement>> open = new LinkedHashMap<>();
+    private final BiFunction<Relay, List<Expected>, Announcement> beforeCommit;
     private boolean isOver;
+
+    Announcements() {
+        this(Relay::announce);
+    }
+
+    Announcements(BiFunction<Relay, List<Expected>, Announcement> beforeCommit) {
+        this.beforeCommit = beforeCommit;
+    }
+
+    /** Returns the empty successor of this object. */
+    Announcements next() {
+        return new Announcements(beforeCommit);
+    }
+
+    CompletionStage<?> addBeforeCommit(List<Expected> changes) {
+        return add(changes, beforeCommit);
+    }
 
     synchronized boolean isEmpty() {
         return open.isEmpty();
@@ -21,7 +39,7 @@ final class Announcements {
     /**
      * Announces the changes of direct caches, and ignores the others. Completes when all have arrived.
      *
-     * @param how {@link Relay#announce} or {@link Relay#block}
+     * @param how such as {@link Relay#announce}
      */
     CompletionStage<?> add(List<Expected> changes, BiFunction<Relay, List<Expected>, Announcement> how) {
         var byRelay = new LinkedHashMap<Relay, List<Expected>>();

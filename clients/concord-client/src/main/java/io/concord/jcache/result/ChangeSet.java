@@ -37,7 +37,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
 
     private final Map<Loaded, Load> privateLoads = new HashMap<>();
     private final Set<ResultState> privatelyChanged = new HashSet<>();
-    private volatile Announcements announcements = new Announcements();
+    private volatile Announcements announcements;
 
     /** The changes that the next announcement includes, although the set does not have them yet. */
     private final Set<Delivery.Expectation> expected = new LinkedHashSet<>();
@@ -64,6 +64,19 @@ public final class ChangeSet implements CacheTransaction.Changes {
     record Own(
             boolean isChanged, @Nullable Held put, @Nullable Load load) {
         static final Own NOTHING = new Own(false, null, null);
+    }
+
+    public ChangeSet() {
+        this(new Announcements());
+    }
+
+    private ChangeSet(Announcements announcements) {
+        this.announcements = announcements;
+    }
+
+    /** Returns a set whose local values are gone in all instances before the commit. Whoever sees that commit finds no old value. */
+    public static ChangeSet blocking() {
+        return new ChangeSet(new Announcements(Relay::blockForCommit));
     }
 
     static ChangeSet of(CacheTransaction transaction) {
@@ -313,7 +326,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
         Announcements ended;
         synchronized (this) {
             ended = announcements;
-            announcements = new Announcements();
+            announcements = ended.next();
             awaitedAnnouncement = Stages.DONE;
             hasAnnounced = false;
             expected.clear();

@@ -95,7 +95,7 @@ final class Delivery {
         for (var one : expected) {
             all.add(new Relay.Expected(one.cache().store, one.scope(), one.isCertain()));
         }
-        return announcements.add(all, Relay::announce);
+        return announcements.addBeforeCommit(all);
     }
 
     /** A change that follows a commit, see {@link Relay.Expected}. */

@@ -12,6 +12,9 @@ public interface Relay {
     /** Like {@link #announce}, but the announcement has arrived only when no instance has or stores these entries. */
     Announcement block(List<Expected> changes);
 
+    /** Like {@link #block}, before a commit. A busy writer does not wait for the instances again after that commit. */
+    Announcement blockForCommit(List<Expected> changes);
+
     /**
      * Runs a step, and sends its evictions as one notice. That ends the announcements.
      *

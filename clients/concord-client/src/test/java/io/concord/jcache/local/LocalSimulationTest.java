@@ -129,6 +129,7 @@ class LocalSimulationTest {
         var application =
                 new SimulatedApplication(world, setup == Setup.LEVEL_4 ? FormatLevel.FOURTH : FormatLevel.FIFTH);
         application.loadsByHand = setup == Setup.BY_HAND;
+        application.blocks = setup != Setup.BY_HAND && seed % 2 == 0;
         var readers = Stream.generate(() -> application.new Instance(Values.LOCAL, safeguards))
                 .limit(1L + world.random.nextInt(3))
                 .toList();

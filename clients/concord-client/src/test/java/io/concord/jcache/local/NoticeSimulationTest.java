@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each rule of notices has a situation that needs it: the real classes return no old value there, and do so without the rule. */
 class NoticeSimulationTest {
@@ -57,6 +59,41 @@ class NoticeSimulationTest {
 
         assertThat(seedsWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
         assertThat(seedsWithOldValues(situation, bug, safeguards)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void only_a_busy_writer_returns_without_a_wait_after_its_blocked_commit(boolean isBusy) {
+        var stage = new Stage(new World(1, Bug.NONE), ALL);
+        stage.application.blocks = true;
+        var transaction = stage.writer.begin(stage.row, isBusy);
+        stage.world.run(200);
+        stage.writer.connection.cutOffUntil = stage.world.now + 500;
+
+        var returned = stage.writer.commit(stage.row, transaction).toCompletableFuture();
+        stage.world.run(100);
+        assertThat(returned.isDone()).isEqualTo(isBusy);
+
+        stage.world.run(5_000);
+        long hits = stage.application.hits;
+        stage.world.run(100);
+        assertThat(stage.application.hits).isGreaterThan(hits + 5);
+        assertThat(stage.application.oldValues).isEmpty();
+    }
+
+    @Test
+    void a_block_that_a_new_leader_has_given_up_replaces_no_notice() {
+        Consumer<Stage> situation = stage -> {
+            stage.application.blocks = true;
+            var transaction = stage.writer.begin(stage.row, true);
+            stage.world.run(200);
+            stage.writer.connection.cutOffUntil = stage.world.now + 6_000;
+            stage.application.members.restartLeader();
+            stage.world.run(5_000);
+            stage.writer.commit(stage.row, transaction);
+        };
+
+        assertThat(seedsWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
     }
 
     private static long[] seedsWithOldValues(Consumer<Stage> situation, Bug bug, Set<SubscriberSafeguard> safeguards) {

@@ -11,6 +11,7 @@ import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
+import io.concord.jcache.result.ChangeSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,12 +68,15 @@ final class SimulatedApplication {
         CLEAR,
         EVICT_TAG,
         TRANSACTION,
-        /** Its writer commits so often that it has a standing will. */
+        /** Its writer commits so often that it has a standing will, or that its block replaces the notice. */
         BUSY_TRANSACTION
     }
 
     /** Whether the instances load with get and put, so that their puts have digests. */
     boolean loadsByHand;
+
+    /** Whether transactions block their keys before the commit, as those of Hibernate do. */
+    boolean blocks;
 
     private record Load(long stamp, CompletableFuture<Object> value) {}
 
@@ -218,6 +222,9 @@ final class SimulatedApplication {
                 begin(new Row(row.cache, "filler"), false).end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});
             }
             var transaction = CacheTransaction.collecting(null);
+            if (blocks) {
+                transaction.open().changes(ChangeSet::blocking);
+            }
             var context = new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false);
             transaction.write(false, () -> results(row).in(context).evict(row.key), sent -> {});
             transaction.beforeCommit();
