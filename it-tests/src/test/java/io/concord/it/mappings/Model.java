@@ -62,6 +62,10 @@ record Model(String name, String source, boolean hasTenants) {
             bodies.get(child).append(named(relation.inChild, i, parent, child));
         }
         int extended = random.nextInt(ENTITIES.size());
+        // Hibernate itself cannot load a join table of a single parent from a table per class.
+        if (inheritance.equals("TABLE_PER_CLASS") && bodies.get(extended).indexOf("LAZY) @JoinTable") >= 0) {
+            inheritance = "JOINED";
+        }
         var classes = new StringBuilder(Attribute.CLASSES);
         for (int i = 0; i < ENTITIES.size(); i++) {
             var tenant = hasTenants && i > 0 ? "@TenantId public String tenant;\n" : "";

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.persister.entity.UnionSubclassEntityPersister;
 import org.hibernate.sql.model.MutationType;
 
 /**
@@ -29,8 +30,13 @@ final class SideEffects {
         var cascaded = kind.type() == MutationType.DELETE && kind.persister() instanceof EntityPersister
                 ? tables.sql.cascadesOf(written)
                 : Set.<String>of();
-        if (!cascaded.isEmpty()) {
-            effects.add(write -> () -> tables.changed(cascaded, write.session()));
+        changes(cascaded);
+        // With a table per class, Hibernate names the union of the elements' tables, which no reader has.
+        if (kind.persister() instanceof CollectionPersister collection
+                && collection.isOneToMany()
+                && tables.elementOf(collection) instanceof UnionSubclassEntityPersister union
+                && union.hasSubclasses()) {
+            changes(Tables.names((String[]) union.getQuerySpaces()));
         }
         tables.hierarchies.forEach((root, classes) -> {
             if (isMentionedBy(root.getEntityName()) || classes.stream().anyMatch(this::changesFromOutside)) {
@@ -96,9 +102,13 @@ final class SideEffects {
         }
     }
 
-    /** Returns whether the write of an element can change a collection without changing its key. */
+    /**
+     * Returns whether the write of an element can change a collection without changing its key. No foreign key refers to a table per
+     * class, so a link can exist before its element.
+     */
     private boolean changesMembers(CollectionPersister role) {
         return kind.type() == MutationType.DELETE
+                || (kind.type() == MutationType.INSERT && kind.persister() instanceof UnionSubclassEntityPersister)
                 || (kind.type() == MutationType.UPDATE && tables.sql.dependsOnElements(role.getRole()));
     }
 
@@ -135,6 +145,12 @@ final class SideEffects {
 
     private void evictsOwners(CollectionPersister role) {
         effects.add(new CollectionOwners(role, kind, tables.sql.dependsOnElements(role.getRole()))::evictions);
+    }
+
+    private void changes(Set<String> names) {
+        if (!names.isEmpty()) {
+            effects.add(write -> () -> tables.changed(names, write.session()));
+        }
     }
 
     private void clears(RowAccess access) {
