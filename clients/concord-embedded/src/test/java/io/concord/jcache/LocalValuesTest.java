@@ -335,6 +335,19 @@ class LocalValuesTest {
     }
 
     @Test
+    void the_first_call_waits_for_the_opening_of_its_cache_and_survives_a_refusal() {
+        var instance = start(LOCAL);
+        var opened = new CompletableFuture<Reply>();
+        instance.answers = request -> request instanceof DataOperation.OpenCache ? opened : null;
+
+        var read = instance.open("roles").getAsync("alice");
+        assertThat(instance.requests).noneMatch(Subscribe.class::isInstance);
+        refusal("forbidden").whenComplete((none, failure) -> opened.completeExceptionally(failure));
+
+        assertThat(read).succeedsWithin(LocalInstance.PATIENCE).isNull();
+    }
+
+    @Test
     void a_cache_that_may_not_subscribe_keeps_no_other_from_it() {
         var instance = start(LOCAL);
         var payroll = instance.used("payroll");

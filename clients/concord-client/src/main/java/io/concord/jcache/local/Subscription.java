@@ -87,7 +87,7 @@ public final class Subscription implements AutoCloseable {
     /** Applies all invalidations up to now, for a call without a lease. Completes with whether that call may use the values. */
     CompletionStage<Boolean> validate() {
         var asking = all.subscriber.state();
-        return (asking.isRelayed ? all.catchUp.of(cache) : opening.whenOpen(() -> all.catchUp.of(cache)))
+        return (asking.isRelayed ? catchUpAfterOpening() : opening.whenOpen(() -> all.catchUp.of(cache)))
                 .thenCompose(proof -> isClosed()
                         ? opening.reopen().thenCompose(open -> all.catchUp.of(cache))
                         : CompletableFuture.completedFuture(proof))
@@ -103,6 +103,15 @@ public final class Subscription implements AutoCloseable {
                             ? CompletableFuture.completedFuture(false)
                             : CompletableFuture.failedFuture(failure);
                 });
+    }
+
+    /** An opening that arrives later would drop the values. Local values need none, so only an outage fails the call. */
+    private CompletionStage<Proof> catchUpAfterOpening() {
+        return opening.whenIdle()
+                .handle((opened, failure) -> failure != null && Outage.isTemporary(failure)
+                        ? CompletableFuture.<Proof>failedFuture(failure)
+                        : all.catchUp.of(cache))
+                .thenCompose(proof -> proof);
     }
 
     /** See {@link Subscriber#admitsFirstCall}. An opening would invalidate that call's load. */

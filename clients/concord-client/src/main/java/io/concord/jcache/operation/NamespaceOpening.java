@@ -67,6 +67,11 @@ public final class NamespaceOpening implements AutoCloseable {
         return attempt.done;
     }
 
+    /** Completes with the request that is under way, or at once if there is none. Sends nothing. */
+    public synchronized CompletionStage<Void> whenIdle() {
+        return attempt.over ? CompletableFuture.completedFuture(null) : attempt.done;
+    }
+
     public boolean isDelayed() {
         return isDelayed;
     }
