@@ -31,7 +31,7 @@ final class SideEffects {
                 ? tables.sql.cascadesOf(written)
                 : Set.<String>of();
         changes(cascaded);
-        // With a table per class, Hibernate names the union of the elements' tables, which no reader has.
+        // With TABLE_PER_CLASS, Hibernate reports a union query here instead of the tables.
         if (kind.persister() instanceof CollectionPersister collection
                 && collection.isOneToMany()
                 && tables.elementOf(collection) instanceof UnionSubclassEntityPersister union

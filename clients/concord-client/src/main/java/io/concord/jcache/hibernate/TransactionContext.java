@@ -52,7 +52,7 @@ final class TransactionContext implements CacheTransactionSynchronization {
     private final ConcordRegionFactory regions;
     private final Map<RegionCache, RegionChanges> changes = new LinkedHashMap<>();
 
-    /** The database releases its locks before the commit returns. Their next holder would write an old row back. */
+    /** Blocks before the commit. Otherwise the next transaction with a row's lock could read the old row from its cache. */
     private final ChangeSet changeSet = ChangeSet.blocking();
 
     private final List<Runnable> waitingFills = new ArrayList<>();

@@ -27,7 +27,7 @@ final class Announced implements Relay.Announcement {
     /** Those of the keys and of the will. */
     final Set<LocalCache> caches;
 
-    /** Set if this announcement may take the place of the notice after the commit, while the client is in this state. */
+    /** The subscriber's state in which this announcement replaces the notice after the commit; null if it never does. */
     volatile @Nullable SubscriberState replacesNoticeIn;
 
     private final Notice notice;
@@ -42,7 +42,7 @@ final class Announced implements Relay.Announcement {
     private long sentNanos;
     private boolean hasEnded;
 
-    /** @param awaits whether it has arrived only when the other instances have confirmed it */
+    /** @param awaits whether the leader answers only after the other instances have confirmed the announcement */
     Announced(long number, NoticeKeys keys, NoticeKeys will, boolean awaits, Outbox outbox) {
         this.awaits = awaits;
         this.keys = keys;

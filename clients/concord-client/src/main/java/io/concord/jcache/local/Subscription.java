@@ -105,7 +105,7 @@ public final class Subscription implements AutoCloseable {
                 });
     }
 
-    /** An opening that arrives later would drop the values. Local values need none, so only an outage fails the call. */
+    /** A late opening would drop the first values. A refused opening is harmless, so only an outage fails the call. */
     private CompletionStage<Proof> catchUpAfterOpening() {
         return opening.whenIdle()
                 .handle((opened, failure) -> failure != null && Outage.isTemporary(failure)

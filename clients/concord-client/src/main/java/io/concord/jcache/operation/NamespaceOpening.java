@@ -67,7 +67,7 @@ public final class NamespaceOpening implements AutoCloseable {
         return attempt.done;
     }
 
-    /** Completes with the request that is under way, or at once if there is none. Sends nothing. */
+    /** Completes when the request under way has ended, or at once if there is none. Sends nothing. */
     public synchronized CompletionStage<Void> whenIdle() {
         return attempt.over ? CompletableFuture.completedFuture(null) : attempt.done;
     }

@@ -23,7 +23,7 @@ final class Announcements {
         this.beforeCommit = beforeCommit;
     }
 
-    /** Returns the empty successor of this object. */
+    /** Returns an empty object for the next transaction, which announces in the same way. */
     Announcements next() {
         return new Announcements(beforeCommit);
     }

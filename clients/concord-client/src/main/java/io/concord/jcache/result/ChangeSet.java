@@ -74,7 +74,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
         this.announcements = announcements;
     }
 
-    /** Returns a set whose local values are gone in all instances before the commit. Whoever sees that commit finds no old value. */
+    /** Returns a set that removes its local values from all instances before the commit, and keeps them out until its end. */
     public static ChangeSet blocking() {
         return new ChangeSet(new Announcements(Relay::blockForCommit));
     }
