@@ -451,6 +451,7 @@
                   <includes>
                     <include>MappingComparisonIT</include>
                     <include>HiddenChangesIT</include>
+                    <include>MissingTargetIT</include>
                   </includes>
                   <classpathDependencyExcludes>
                     <exclude>org.hibernate*</exclude>

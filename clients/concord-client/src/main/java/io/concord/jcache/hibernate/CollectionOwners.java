@@ -81,9 +81,7 @@ final class CollectionOwners {
         if (kind.type() == MutationType.INSERT || !restricted.isEmpty()) {
             return () -> evict(written, restricted, session);
         }
-        var entry = write.object() == null || TransactionContext.of(session).hasDetached
-                ? null
-                : session.getPersistenceContextInternal().getEntry(write.object());
+        var entry = write.entry();
         var remembered = entry == null ? List.<RowWrite.Cell>of() : remembered(entry, session);
         if (entry == null || remembered.isEmpty()) {
             return () -> access.clear(session);

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class MappedSql {
     private final Map<String, Set<String>> cascades = new HashMap<>();
     private final Map<String, Set<String>> mentions = new HashMap<>();
+    private final Map<String, Set<OptionalTarget>> optionalTargets = new HashMap<>();
     private final Set<String> dependsOnElements = new HashSet<>();
     private final Set<String> differsFromWrites = new HashSet<>();
 
@@ -44,7 +45,7 @@ final class MappedSql {
                 .forEach(key -> cascades.computeIfAbsent(
                                 SqlText.simpleName(key.getReferencedTable().getName()), table -> new HashSet<>())
                         .add(SqlText.simpleName(key.getTable().getName())));
-        metadata.getEntityBindings().forEach(this::add);
+        metadata.getEntityBindings().forEach(entity -> add(entity, metadata));
         metadata.getCollectionBindings().forEach(collection -> add(collection, metadata));
     }
 
@@ -55,12 +56,19 @@ final class MappedSql {
                 && ((action != null && action != OnDeleteAction.NO_ACTION) || definition.contains("on delete"));
     }
 
-    private void add(PersistentClass entity) {
+    private void add(PersistentClass entity, Metadata metadata) {
         var role = entity.getRootClass().getEntityName();
         var properties = flattened(entity.getPropertyClosure()).toList();
         mention(role, Stream.of(entity.getWhere()));
         properties.forEach(property -> mention(role, formulas(property.getValue())));
-        if (isPresent(entity.getWhere()) || properties.stream().anyMatch(MappedSql::isReadOnlyColumn)) {
+        var targets = properties.stream()
+                .flatMap(property -> OptionalTarget.of(property.getValue(), metadata).stream())
+                .toList();
+        optionalTargets.computeIfAbsent(role, same -> new HashSet<>()).addAll(targets);
+        mention(role, targets.stream().map(OptionalTarget::restriction));
+        if (isPresent(entity.getWhere())
+                || !targets.isEmpty()
+                || properties.stream().anyMatch(MappedSql::isReadOnlyColumn)) {
             differsFromWrites.add(role);
         }
     }
@@ -140,6 +148,10 @@ final class MappedSql {
     /** Returns the names in the subqueries of a role. */
     Set<String> mentions(String role) {
         return mentions.getOrDefault(role, Set.of());
+    }
+
+    Set<OptionalTarget> optionalTargets(String role) {
+        return optionalTargets.getOrDefault(role, Set.of());
     }
 
     /** Returns whether the update of an element can change the members, the order or the keys of a collection. */

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.hibernate.engine.jdbc.mutation.JdbcValueBindings;
 import org.hibernate.engine.jdbc.mutation.ParameterUsage;
+import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
@@ -50,6 +51,13 @@ record RowWrite(
         boolean isSame(Cell other) {
             return column.equals(other.column) && Objects.deepEquals(value, other.value);
         }
+    }
+
+    /** Returns the session's memory of the entity; null if it has none, or if that may come from a detached entity. */
+    @Nullable EntityEntry entry() {
+        return object == null || TransactionContext.of(session).hasDetached
+                ? null
+                : session.getPersistenceContextInternal().getEntry(object);
     }
 
     /** Returns the values with which the statements set or restrict these columns. */

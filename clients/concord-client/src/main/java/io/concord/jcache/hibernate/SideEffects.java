@@ -41,6 +41,8 @@ final class SideEffects {
         tables.hierarchies.forEach((root, classes) -> {
             if (isMentionedBy(root.getEntityName()) || classes.stream().anyMatch(this::changesFromOutside)) {
                 Tables.accessesOf(root).forEach(this::clears);
+            } else if (root.getCacheAccessStrategy() instanceof RowAccess rows) {
+                tables.sql.optionalTargets(root.getEntityName()).forEach(target -> addReference(rows, target));
             }
         });
         tables.collections.forEach(this::addCollection);
@@ -83,6 +85,14 @@ final class SideEffects {
             columns.addAll(CollectionOwners.columns(index));
         }
         return columns;
+    }
+
+    private void addReference(RowAccess referring, OptionalTarget target) {
+        if (kind.persister() instanceof EntityPersister entity
+                && entity.getRootEntityName().equals(target.root())) {
+            var changesPresence = target.changesPresence(kind);
+            effects.add(write -> changesPresence.test(write) ? () -> referring.clear(write.session()) : () -> {});
+        }
     }
 
     private void addCollection(CollectionPersister role) {

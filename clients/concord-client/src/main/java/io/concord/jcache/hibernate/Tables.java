@@ -52,7 +52,13 @@ final class Tables {
         if (!accesses.isEmpty()) {
             hierarchies.computeIfAbsent(root, same -> new ArrayList<>()).add(entity);
         }
-        accesses.forEach(access -> read(access, own, root.getEntityName()));
+        var read = new HashSet<>(own);
+        for (var target : sql.optionalTargets(root.getEntityName())) {
+            read.addAll(names((String[]) sessions.getMappingMetamodel()
+                    .getEntityDescriptor(target.root())
+                    .getQuerySpaces()));
+        }
+        accesses.forEach(access -> read(access, read, root.getEntityName()));
     }
 
     private void add(CollectionPersister collection) {

@@ -1,0 +1,55 @@
+package io.concord.jcache.hibernate;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.hibernate.boot.Metadata;
+import org.hibernate.mapping.ManyToOne;
+import org.hibernate.mapping.UnionSubclass;
+import org.hibernate.mapping.Value;
+
+/**
+ * The target of an eager reference that can be missing although the column has its id. A load sets such a reference to null, and
+ * caches that. If an entry still has the id, {@code find} returns null for the whole entity. So the entry depends on its target.
+ *
+ * @param root the name of the target's root entity
+ * @param restriction the condition that hides rows; empty for none
+ * @param canComeLater whether no foreign key keeps a reference from preceding its target
+ */
+record OptionalTarget(String root, String restriction, boolean canComeLater) {
+    static Optional<OptionalTarget> of(Value value, Metadata metadata) {
+        if (!(value instanceof ManyToOne reference) || (reference.isLazy() && !reference.isIgnoreNotFound())) {
+            return Optional.empty();
+        }
+        var target = metadata.getEntityBinding(reference.getReferencedEntityName());
+        var root = target.getRootClass();
+        var restriction = Objects.toString(root.getWhere(), "");
+        boolean canComeLater = reference.isIgnoreNotFound()
+                || target.getSubclasses().stream().anyMatch(UnionSubclass.class::isInstance);
+        return canComeLater || !restriction.isBlank() || root.getSoftDeleteColumn() != null
+                ? Optional.of(new OptionalTarget(root.getEntityName(), restriction, canComeLater))
+                : Optional.empty();
+    }
+
+    /** Returns a test of whether a write of the target's hierarchy can make a row appear or disappear. */
+    Predicate<RowWrite> changesPresence(RowWrite.Kind kind) {
+        return switch (kind.type()) {
+            case DELETE -> write -> true;
+            case INSERT -> write -> canComeLater;
+            case UPDATE -> changesAny(SqlText.of(restriction).names(), kind);
+        };
+    }
+
+    private static Predicate<RowWrite> changesAny(Set<String> columns, RowWrite.Kind kind) {
+        var attributes = CollectionOwners.attributesWith(columns, kind.entity());
+        return write -> attributes.stream().anyMatch(attribute -> {
+            var entry = write.entry();
+            return entry == null
+                    || entry.getLoadedState() == null
+                    || !Objects.deepEquals(
+                            entry.getLoadedState()[attribute.getStateArrayPosition()],
+                            attribute.getValue(write.object()));
+        });
+    }
+}
