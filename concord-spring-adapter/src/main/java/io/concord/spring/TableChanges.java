@@ -3,11 +3,14 @@ package io.concord.spring;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,12 +67,18 @@ public final class TableChanges {
     }
 
     /** An interrupt must not end the wait for a committed change. */
-    private static void join(CompletionStage<?> stage) {
+    private static <T> T join(CompletionStage<T> stage) {
         try {
-            stage.toCompletableFuture().join();
+            return stage.toCompletableFuture().join();
         } catch (CompletionException e) {
             throw Stages.unchecked(Stages.cause(e));
         }
+    }
+
+    private static void joinAll(Collection<String> tables, Function<String, CompletionStage<?>> operation) {
+        join(CompletableFuture.allOf(tables.stream()
+                .map(table -> operation.apply(table).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new)));
     }
 
     public LocalState.KeyChanges of(String table) {
@@ -108,6 +117,17 @@ public final class TableChanges {
         return cache.results.stampAt(nanos);
     }
 
+    /** Adds tables to the {@link #followed} ones, or renews them. Waits for the cluster. */
+    public void follow(Collection<String> tables, Duration timeToLive) {
+        var followed = state.followedKeys();
+        joinAll(tables, table -> followed.add(table, timeToLive));
+    }
+
+    /** Returns the tables that any instance follows. Waits for the cluster. */
+    public Set<String> followed() {
+        return join(state.followedKeys().read());
+    }
+
     /** The caller must {@linkplain Commit#end end} it. */
     public Commit commit(Collection<String> tables) {
         return new Commit(tables);
@@ -116,9 +136,7 @@ public final class TableChanges {
     /** Evicts tables, and throws unless all instances have confirmed that. */
     public void evict(Collection<String> tables) {
         var results = cache.in(context(null));
-        join(CompletableFuture.allOf(tables.stream()
-                .map(table -> results.evict(table).toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new)));
+        joinAll(tables, results::evict);
         join(state.applyOwnChanges());
     }
 }

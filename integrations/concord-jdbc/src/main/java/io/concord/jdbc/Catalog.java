@@ -48,7 +48,7 @@ final class Catalog {
     Catalog(Dialect dialect, Set<Fact> facts, Collection<String> listed) {
         this.dialect = dialect;
         this.lexer = dialect.lexer(facts.stream().noneMatch(fact -> fact.kind() == Kind.NO_BACKSLASH_ESCAPES));
-        this.listed = listed.stream().map(this::simpleName).collect(Collectors.toSet());
+        this.listed = listed.stream().map(lexer::simpleName).collect(Collectors.toSet());
         facts.forEach(this::add);
         // The version of another table says nothing about results.
         this.facts = facts.stream()
@@ -56,12 +56,6 @@ final class Catalog {
                         ? new Fact(fact.kind(), fact.schema(), fact.name(), "")
                         : fact)
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    /** Drops the schema and the quotes. */
-    private String simpleName(String table) {
-        var last = table.substring(table.lastIndexOf('.') + 1).strip();
-        return lexer.name(last.replaceAll("^[\"`](.*)[\"`]$", "$1"));
     }
 
     String name(Fact fact) {
@@ -145,6 +139,7 @@ final class Catalog {
         private final boolean isOfStatement;
         private final Set<String> reads = new HashSet<>();
         private final Set<String> writes = new HashSet<>();
+        private final Set<String> unlistedWrites = new HashSet<>();
         private final Set<String> unlisted = new TreeSet<>();
         private final Set<String> read = new HashSet<>();
         private final Map<String, Operation> written = new HashMap<>();
@@ -178,7 +173,8 @@ final class Catalog {
             if (words.traits.contains(Trait.CHANGES_CATALOG)) {
                 writes.add(Effect.CATALOG);
             }
-            return new Effect(Set.copyOf(reads), obstacle, Set.copyOf(writes), unseenWrite, words);
+            return new Effect(
+                    Set.copyOf(reads), obstacle, Set.copyOf(writes), Set.copyOf(unlistedWrites), unseenWrite, words);
         }
 
         private void doubt(String reason) {
@@ -257,6 +253,8 @@ final class Catalog {
             }
             if (!isOfStatement || isFollowed(name)) {
                 writes.add(root(name));
+            } else if (is(Kind.TABLE, name)) {
+                unlistedWrites.add(name);
             }
             if (!is(Kind.PARENT, name) && families.containsKey(name)) {
                 family(name).forEach(member -> write(member, operation));

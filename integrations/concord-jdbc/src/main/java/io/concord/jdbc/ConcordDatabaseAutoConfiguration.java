@@ -52,10 +52,10 @@ public final class ConcordDatabaseAutoConfiguration {
     /** Needs no bean until the first write, which can be that of a migration. */
     @Bean
     static ObservedDataSources concordObservedDataSources(Environment environment, BeanFactory beans) {
-        var database = new Database(
-                () -> beans.getBean(ConcordCacheManager.class).tableChanges(),
-                ConcordDatabaseProperties.in(environment).lag());
-        return new ObservedDataSources(new Follower(database));
+        var settings = ConcordDatabaseProperties.in(environment);
+        var database =
+                new Database(() -> beans.getBean(ConcordCacheManager.class).tableChanges(), settings.lag());
+        return new ObservedDataSources(new Follower(database, new TableLists(database, settings.tables())));
     }
 
     @Bean

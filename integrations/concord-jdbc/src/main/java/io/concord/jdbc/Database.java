@@ -131,9 +131,7 @@ final class Database {
         forgetAll();
         var due = Set.copyOf(unsent);
         unsent.removeAll(due);
-        if (!due.isEmpty()) {
-            commit(due, false).run();
-        }
+        commit(due, false).run();
         confirm(next.stamp());
     }
 
@@ -169,6 +167,9 @@ final class Database {
      * @param announces whether the database commits next
      */
     Runnable commit(Set<String> written, boolean announces) {
+        if (written.isEmpty()) {
+            return () -> {};
+        }
         TableChanges.Commit commit;
         try {
             commit = changes().commit(written);

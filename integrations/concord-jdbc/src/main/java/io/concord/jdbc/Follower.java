@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ThreadLocalUsage")
 final class Follower implements DatabaseFollower {
     final Database database;
+    final TableLists lists;
     volatile Sessions sessions = Sessions.NONE;
 
     private final ThreadLocal<@Nullable Recording> recording = new ThreadLocal<>();
@@ -24,8 +25,9 @@ final class Follower implements DatabaseFollower {
         volatile Set<String> tables = Set.of();
     }
 
-    Follower(Database database) {
+    Follower(Database database, TableLists lists) {
         this.database = database;
+        this.lists = lists;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.concord.jdbc;
 
 import java.util.Arrays;
-import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -51,7 +50,7 @@ final class FollowerLifeCycle implements SmartInitializingSingleton, DisposableB
         }
         var ofJpa = ofJpa();
         follower.sessions = has("org.mybatis.spring.SqlSessionHolder") ? MyBatisSessions.of(beans, ofJpa) : ofJpa;
-        watcher = new Watcher(follower.database, source, settings);
+        watcher = new Watcher(follower.database, follower.lists, source, settings);
         watcher.start();
     }
 
@@ -67,14 +66,10 @@ final class FollowerLifeCycle implements SmartInitializingSingleton, DisposableB
         return HibernateSessions.of(beans, follower);
     }
 
-    /** The instances of a new release may follow more tables, whose changes this one has not evicted. */
     @Override
     public void destroy() {
         if (watcher != null) {
             watcher.close();
-            if (follower.database.isKnown() && follower.database.changes().isCurrent()) {
-                follower.database.commit(Set.of(Effect.EVERY_TABLE), false).run();
-            }
         }
     }
 }

@@ -37,6 +37,12 @@ record Lexer(boolean isMysql, boolean hasBackslashes, int nameLengthMax) {
         return given.substring(0, Math.min(given.length(), nameLengthMax)).toLowerCase(Locale.ROOT);
     }
 
+    /** Like {@link #name}, but first drops the schema and the quotes. */
+    String simpleName(String table) {
+        var last = table.substring(table.lastIndexOf('.') + 1).strip();
+        return name(last.replaceAll("^[\"`](.*)[\"`]$", "$1"));
+    }
+
     List<Token> tokens(String sql) {
         var tokens = new ArrayList<Token>();
         for (int at = 0; at < sql.length(); ) {

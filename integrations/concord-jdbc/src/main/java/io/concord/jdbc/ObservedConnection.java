@@ -29,6 +29,9 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
     private final Set<String> logged;
     private final Follower.Uncommitted uncommitted = new Follower.Uncommitted();
 
+    /** The {@link Effect#unlistedWrites} of the transaction. */
+    private Set<String> unlisted = Set.of();
+
     /** When the transaction ran its first statement, which can fix its snapshot. */
     private OptionalLong beganNanos = OptionalLong.empty();
 
@@ -55,7 +58,8 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
             var effect = follower.database.effectOf(query.getQuery());
             isUnsure |= effect.has(Trait.BEGINS);
             mayCommit |= effect.has(Trait.MAY_COMMIT);
-            writes |= !effect.writes().isEmpty();
+            writes |= !effect.writes().isEmpty() || !effect.unlistedWrites().isEmpty();
+            unlisted = union(unlisted, effect.unlistedWrites());
             add(effect.writes());
             if (!effect.unseenWrite().isEmpty() && !effect.has(Trait.CHANGES_CATALOG)) {
                 explain(effect.unseenWrite());
@@ -88,15 +92,19 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
     }
 
     private void add(Set<String> written) {
-        var known = uncommitted.tables;
-        if (!known.containsAll(written)) {
-            var all = new HashSet<>(known);
-            all.addAll(written);
-            uncommitted.tables = all;
-        }
+        uncommitted.tables = union(uncommitted.tables, written);
         if (!uncommitted.tables.isEmpty()) {
             follower.join(uncommitted);
         }
+    }
+
+    private static Set<String> union(Set<String> known, Set<String> more) {
+        if (known.containsAll(more)) {
+            return known;
+        }
+        var all = new HashSet<>(known);
+        all.addAll(more);
+        return all;
     }
 
     private boolean isAutoCommit() {
@@ -108,8 +116,12 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
     }
 
     private void beginCommit() {
-        if (!uncommitted.tables.isEmpty()) {
-            commitEnd = follower.database.commit(uncommitted.tables, true);
+        beginEviction(true);
+    }
+
+    private void beginEviction(boolean announces) {
+        if (!uncommitted.tables.isEmpty() || !unlisted.isEmpty()) {
+            commitEnd = follower.lists.commit(uncommitted.tables, unlisted, announces);
         }
     }
 
@@ -128,6 +140,7 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
         }
         if (hasEnded && !isUnsure) {
             uncommitted.tables = Set.of();
+            unlisted = Set.of();
         }
     }
 
@@ -186,9 +199,7 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
     }
 
     private void endedWithoutCommit() {
-        if (!uncommitted.tables.isEmpty()) {
-            commitEnd = follower.database.commit(uncommitted.tables, false);
-        }
+        beginEviction(false);
         ended(true);
     }
 

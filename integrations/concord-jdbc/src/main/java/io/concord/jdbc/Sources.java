@@ -14,6 +14,8 @@ final class Sources implements Basis {
     private static final Refusal FORGOTTEN = new Refusal(true, "", "");
     private static final Refusal BEHIND =
             new Refusal(false, "", "the outside changes of the database are not read within concord.database.max-lag");
+    private static final Refusal UNKNOWN_LIST = new Refusal(
+            false, "", "the other instances may not know concord.database.tables; see the application's log");
     private static final Refusal EXTENDED = new Refusal(
             true,
             "",
@@ -91,6 +93,9 @@ final class Sources implements Basis {
         }
         if (follower.database.isBehind()) {
             return BEHIND;
+        }
+        if (!follower.lists.isOwnListKnown(System.nanoTime())) {
+            return UNKNOWN_LIST;
         }
         long version = changes.version();
         var refusal = version >= 0 && version == checkedVersion ? outdatedOtherwise() : check(version);

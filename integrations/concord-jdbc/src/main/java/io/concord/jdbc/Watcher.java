@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The thread that keeps the catalog of a {@link Database} current, and reads its change table. It borrows a connection for each round. */
+/** The thread that keeps the catalog and the {@link TableLists} current, and reads the change table. It borrows a connection for each round. */
 final class Watcher implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Watcher.class.getName());
 
@@ -22,6 +22,7 @@ final class Watcher implements AutoCloseable {
     private static final int FIRST_ROUNDS = 3;
 
     private final Database database;
+    private final TableLists lists;
     private final DataSource source;
     private final ConcordDatabaseProperties settings;
     private final Thread thread = new Thread(this::run, "concord-database");
@@ -37,8 +38,9 @@ final class Watcher implements AutoCloseable {
     private long installNanos = System.nanoTime();
     private String failure = "";
 
-    Watcher(Database database, DataSource source, ConcordDatabaseProperties settings) {
+    Watcher(Database database, TableLists lists, DataSource source, ConcordDatabaseProperties settings) {
         this.database = database;
+        this.lists = lists;
         this.source = source;
         this.settings = settings;
         thread.setDaemon(true);
@@ -94,6 +96,9 @@ final class Watcher implements AutoCloseable {
     private boolean round() throws SQLException {
         long began = System.nanoTime();
         boolean isConnected = database.changes().isCurrent();
+        if (isConnected) {
+            lists.update(began);
+        }
         long checkNanos = followsOutside ? settings.lag().toNanos() / 3 : CHECK_NANOS;
         boolean checks =
                 !database.isKnown() || began - checkedNanos >= checkNanos || (isConnected && database.hasOldCatalog());

@@ -125,18 +125,6 @@ class SetupTest {
         assertThat(running.ask(PRICE)).isEqualTo("[11]");
     }
 
-    @Test
-    void the_end_of_an_instance_that_follows_fewer_tables_evicts_its_writes() {
-        var old = start("concord.database.tables=brand");
-        var next = start();
-        next.fill(PRICE);
-
-        old.sql().update(RAISE);
-        old.close();
-
-        assertThat(next.ask(PRICE)).isEqualTo("[11]");
-    }
-
     static class TwoDatabases {
         @Bean
         DataSource pool(Environment environment) {

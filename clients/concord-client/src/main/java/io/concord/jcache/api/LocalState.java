@@ -1,5 +1,7 @@
 package io.concord.jcache.api;
 
+import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -15,6 +17,17 @@ public interface LocalState {
         /** Returns whether the cluster has all of this instance's evictions of the key. */
         boolean isSettled();
     }
+
+    /** The keys on which the values of any instance depend. The cluster stores them, so that writers can skip all other keys. */
+    interface FollowedKeys {
+        /** Adds a key, or renews it. A full store still accepts a renewal. */
+        CompletionStage<?> add(String key, Duration timeToLive);
+
+        /** The read is linearizable. */
+        CompletionStage<Set<String>> read();
+    }
+
+    FollowedKeys followedKeys();
 
     KeyChanges changesOf(Object key);
 

@@ -8,6 +8,11 @@ import java.util.concurrent.CompletionStage;
 /** Shows an adapter the state of a local cache. */
 public record LocalView(LocalEntries entries, ResultState state) implements LocalState {
     @Override
+    public FollowedKeys followedKeys() {
+        return new StoredFollowedKeys(entries.subscription.connection(), entries.cache.namespace());
+    }
+
+    @Override
     public KeyChanges changesOf(Object key) {
         var name = entries.keys().name(entries.shared.stored(key)).name();
         int fingerprint = name.fingerprint();

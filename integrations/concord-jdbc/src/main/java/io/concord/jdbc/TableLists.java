@@ -1,0 +1,131 @@
+package io.concord.jdbc;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Lets each instance evict the tables that any instance lists, because the lists differ during a rollout. An instance stores its list
+ * in the cluster, and then evicts the key {@link #CHANGED}. From then on, the others evict every table that they write, until they
+ * have read the lists again. One thread at a time calls {@link #update}; the other methods are thread-safe.
+ */
+final class TableLists {
+    static final Duration TIME_TO_LIVE = Duration.ofMinutes(5);
+
+    private static final System.Logger LOG = System.getLogger(TableLists.class.getName());
+    private static final String CHANGED = "*lists";
+    private static final long RENEWAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long TRUST_NANOS = TIME_TO_LIVE.toNanos() - RENEWAL_NANOS;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The dialect is not known at the start, so all names are cut as in the one with the shortest. */
+    private static final Lexer NAMES = Dialect.POSTGRESQL.lexer(false);
+
+    private final Database database;
+    private final Set<String> own;
+    private volatile Listed listed = new Listed(Set.of(), Long.MAX_VALUE);
+    private volatile long trustedUntilNanos = System.nanoTime();
+    private long dueNanos = trustedUntilNanos;
+    private boolean isFailing;
+
+    /** @param stamp precedes the reading of the tables */
+    private record Listed(Set<String> tables, long stamp) {}
+
+    TableLists(Database database, Collection<String> own) {
+        this.database = database;
+        this.own = own.stream().map(NAMES::simpleName).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns whether the other instances evict the tables of this one. */
+    boolean isOwnListKnown(long nowNanos) {
+        return nowNanos - trustedUntilNanos < 0;
+    }
+
+    /** Reads the lists and renews the own one, if that is due. Logs a failure. */
+    void update(long nowNanos) {
+        if (nowNanos - dueNanos < 0 && (isFailing || !isOld(listed))) {
+            return;
+        }
+        try {
+            read();
+            if (!listed.tables().containsAll(own)) {
+                trustedUntilNanos = nowNanos;
+            }
+            if (nowNanos - dueNanos >= 0 || !isOwnListKnown(nowNanos)) {
+                publish(nowNanos);
+            }
+            isFailing = false;
+        } catch (RuntimeException e) {
+            LOG.log(
+                    isFailing ? Level.DEBUG : Level.WARNING,
+                    "concord.database.tables cannot be exchanged with the other instances. If that lasts, the methods of"
+                            + " following caches run: " + e.getMessage());
+            isFailing = true;
+            dueNanos = nowNanos + RETRY_NANOS;
+        }
+    }
+
+    private boolean isOld(Listed known) {
+        return database.changesOf(CHANGED).isChangedSince(known.stamp());
+    }
+
+    /** This instance may have written a new table while it was cut off. Before it knows the catalog, each write evicts all tables. */
+    private void read() {
+        long stamp = database.changes().stamp();
+        var before = listed.tables();
+        listed = new Listed(database.changes().followed(), stamp);
+        var added = listed.tables().stream()
+                .filter(table -> !before.contains(table) && !own.contains(table))
+                .sorted()
+                .toList();
+        if (!added.isEmpty()) {
+            LOG.log(Level.INFO, "Other instances follow the tables " + added + ", so this one evicts them, too");
+            if (database.isKnown()) {
+                database.commit(Set.of(Effect.EVERY_TABLE), false).run();
+            }
+        }
+    }
+
+    private void publish(long nowNanos) {
+        database.changes().follow(own, TIME_TO_LIVE);
+        if (!isOwnListKnown(nowNanos)) {
+            database.changes().evict(Set.of(CHANGED));
+            database.forgetAll();
+            read();
+        }
+        trustedUntilNanos = nowNanos + TRUST_NANOS;
+        dueNanos = nowNanos + RENEWAL_NANOS;
+    }
+
+    /**
+     * Like {@link Database#commit}. Another instance can list a table and load from it during the commit, so the end looks again.
+     *
+     * @param unlisted see {@link Effect#unlistedWrites}
+     */
+    Runnable commit(Set<String> written, Set<String> unlisted, boolean announces) {
+        var tables = followedByOthers(unlisted);
+        tables.addAll(written);
+        var end = database.commit(tables, announces);
+        return () -> {
+            end.run();
+            var late = followedByOthers(unlisted);
+            late.removeAll(tables);
+            database.commit(late, false).run();
+        };
+    }
+
+    private Set<String> followedByOthers(Set<String> unlisted) {
+        var known = listed;
+        var roots = new HashSet<String>();
+        for (var table : unlisted) {
+            if (known.tables().contains(NAMES.name(table)) || isOld(known)) {
+                roots.add(database.catalog().root(table));
+            }
+        }
+        return roots;
+    }
+}
