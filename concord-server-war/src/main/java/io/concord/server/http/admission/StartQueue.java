@@ -19,16 +19,19 @@ public final class StartQueue {
     /** Shorter waits fit into the two seconds after a timeout. */
     private static final Duration IGNORED = Duration.ofSeconds(1);
 
-    /** A request passes the queue more than once, so it can reach the application after a later probe. */
-    private static final Duration REMEMBERED = Duration.ofSeconds(2);
+    /**
+     * A request passes the queue more than once, so it can reach the application after a later probe. This counts probes and not time,
+     * because a process with little processor time needs longer for its backlog.
+     */
+    private static final int REMEMBERED_PROBES = 10;
 
-    /** The probes end after this time without a wait. */
-    private static final Duration WARM = Duration.ofSeconds(10);
+    /** The probes end after this many without a wait. */
+    private static final int WARM_PROBES = 50;
 
     private final LongSupplier nanoTime;
     private volatile boolean probing;
     private long queuedNanos;
-    private long calmSinceNanos;
+    private int calmProbes;
     private long longestNanos;
 
     public StartQueue(LongSupplier nanoTime) {
@@ -41,8 +44,7 @@ public final class StartQueue {
 
     /** @param delayed puts a task into the queue after {@link #INTERVAL} */
     synchronized void begin(Executor delayed) {
-        calmSinceNanos = nanoTime.getAsLong();
-        queuedNanos = calmSinceNanos;
+        queuedNanos = nanoTime.getAsLong();
         probe(delayed);
     }
 
@@ -60,11 +62,11 @@ public final class StartQueue {
         var now = nanoTime.getAsLong();
         if (waitOfProbe(now) > 0) {
             longestNanos = Math.max(longestNanos, waitOfProbe(now));
-            calmSinceNanos = now;
-        } else if (now - calmSinceNanos > REMEMBERED.toNanos()) {
+            calmProbes = 0;
+        } else if (++calmProbes > REMEMBERED_PROBES) {
             longestNanos = 0;
         }
-        probing = now - calmSinceNanos < WARM.toNanos();
+        probing = calmProbes <= WARM_PROBES;
         if (probing) {
             queuedNanos = now + INTERVAL.toNanos();
             delayed.execute(() -> probe(delayed));

@@ -30,6 +30,20 @@ class StartQueueTest {
     }
 
     @Test
+    void a_process_with_little_processor_time_remembers_a_wait_for_longer() {
+        queue.begin(tasks::add);
+        nowNanos += StartQueue.INTERVAL.toNanos() + WAIT_NANOS;
+        tasks.remove().run();
+
+        for (int second = 0; second < 5; second++) {
+            nowNanos += Duration.ofSeconds(1).toNanos();
+            tasks.remove().run();
+        }
+
+        assertThat(queue.waitNanos()).isEqualTo(WAIT_NANOS);
+    }
+
+    @Test
     void the_probes_end_after_ten_seconds_without_a_wait() {
         queue.begin(tasks::add);
 
