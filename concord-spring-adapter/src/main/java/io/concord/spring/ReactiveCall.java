@@ -23,6 +23,8 @@ import reactor.util.context.Context;
 final class ReactiveCall extends AsynchronousCall {
     private static final ReactiveAdapterRegistry ADAPTERS = ReactiveAdapterRegistry.getSharedInstance();
 
+    private volatile CompletableFuture<?> putBegun = CompletableFuture.completedFuture(true);
+
     ReactiveCall(MethodInvocation invocation, CachedMethod.Source source, CallerContext context) {
         super(invocation, source, context);
     }
@@ -34,13 +36,23 @@ final class ReactiveCall extends AsynchronousCall {
         if (adapter == null) {
             return result;
         }
-        var body = bounded(loading(Flux.from(adapter.toPublisher(result))), null, this);
+        var elements = loading(Flux.from(adapter.toPublisher(result)));
+        var body = bounded(method().hasCachePut && adapter.isMultiValue() ? awaited(elements) : elements, null, this);
         if (method().isSync) {
             return converted(body, adapter);
         }
         return (read == null ? adapter : declared(adapter)).isMultiValue()
                 ? withSnapshots(body).doOnComplete(() -> beforePuts(null))
                 : body.singleOrEmpty().doOnSuccess(this::beforePuts);
+    }
+
+    /** If the method also evicts, Spring 6 ends the caller's publisher at the first element, but puts only after the last one. */
+    private Flux<Object> awaited(Flux<Object> body) {
+        return Flux.defer(() -> {
+            var ended = new CompletableFuture<Object>();
+            putBegun = ended;
+            return body.doFinally(ended::complete);
+        });
     }
 
     private Flux<Object> loading(Flux<Object> body) {
@@ -66,7 +78,8 @@ final class ReactiveCall extends AsynchronousCall {
             return super.toCaller(result);
         }
         var joined = DatabaseWork.HAS_TRANSACTIONS ? ReactiveTransactions.join(this::join) : Mono.empty();
-        var written = Mono.defer(() -> Mono.fromFuture(takeWrites(), true)).then(Mono.empty());
+        var written = Mono.defer(() -> Mono.fromFuture(putBegun.thenCompose(begun -> takeWrites()), true))
+                .then(Mono.empty());
         var cached = bounded(Flux.from(adapter.toPublisher(result)), this, null).doOnEach(signal -> afterPuts());
         return converted(
                 joined.thenMany(afterRead(cached, declared(adapter)))

@@ -7,6 +7,7 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.ConcordTest;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -58,6 +61,12 @@ class ReactiveTest {
         @Cacheable(TITLES)
         public Flux<String> chapters(int isbn) {
             return Flux.defer(() -> Flux.just("of " + isbn, "asked " + asked.incrementAndGet()));
+        }
+
+        @CachePut(cacheNames = TITLES, key = "#p0")
+        @CacheEvict(cacheNames = "bestsellers", allEntries = true, condition = "#p0 == 1")
+        public Flux<String> rewrite(int isbn, Flux<String> chapters) {
+            return chapters;
         }
     }
 
@@ -165,6 +174,21 @@ class ReactiveTest {
         assertThat(title).isNotDone();
         store.release();
         assertThat(title.get(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo("title 7.1");
+    }
+
+    @Test
+    void a_flux_that_also_evicts_ends_only_after_its_put() throws Exception {
+        var last = new CompletableFuture<String>();
+
+        var rewritten = library()
+                .rewrite(7, Flux.just("preface").concatWith(Mono.fromFuture(last)))
+                .then()
+                .toFuture();
+
+        assertThat(rewritten).isNotDone();
+        last.complete("index");
+        rewritten.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        assertThat(library().chapters(7).collectList().block()).containsExactly("preface", "index");
     }
 
     @Test
