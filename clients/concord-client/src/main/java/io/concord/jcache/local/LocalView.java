@@ -1,6 +1,7 @@
 package io.concord.jcache.local;
 
 import io.concord.jcache.api.LocalState;
+import io.concord.jcache.operation.StoredFollowedKeys;
 import io.concord.jcache.result.ResultState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,4 +1,4 @@
-package io.concord.jcache.local;
+package io.concord.jcache.operation;
 
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -15,7 +15,6 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.jcache.api.LocalState;
-import io.concord.jcache.api.RefusedException;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,13 +24,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /** Stores each followed key as an empty entry. They have a namespace of their own, because a cache with entries is not direct. */
-final class StoredFollowedKeys implements LocalState.FollowedKeys {
+public final class StoredFollowedKeys implements LocalState.FollowedKeys {
     private static final Value EMPTY = Value.of(new byte[0], "text/plain");
 
     private final StoreConnection connection;
     private final Namespace namespace;
 
-    StoredFollowedKeys(StoreConnection connection, Namespace cache) {
+    public StoredFollowedKeys(StoreConnection connection, Namespace cache) {
         this.connection = connection;
         this.namespace = new Namespace(cache.name() + "-followed");
     }
@@ -73,8 +72,7 @@ final class StoredFollowedKeys implements LocalState.FollowedKeys {
     }
 
     private static <T> CompletionStage<T> ifNamespaceIsMissing(Throwable failure, T result) {
-        return CatchUp.cause(failure) instanceof RefusedException refusal
-                        && refusal.code().equals(ErrorCode.NAMESPACE_NOT_FOUND.code())
+        return OpeningRequest.isRefused(failure, ErrorCode.NAMESPACE_NOT_FOUND)
                 ? CompletableFuture.completedFuture(result)
                 : CompletableFuture.failedFuture(failure);
     }
