@@ -46,7 +46,10 @@ final class ReactiveCall extends AsynchronousCall {
                 : body.singleOrEmpty().doOnSuccess(this::beforePuts);
     }
 
-    /** If the method also evicts, Spring 6 ends the caller's publisher at the first element, but puts only after the last one. */
+    /**
+     * Makes the caller wait for the end of the body. If the method also evicts, Spring 6 ends the caller's publisher at the first
+     * element, but puts only after the last one.
+     */
     private Flux<Object> awaited(Flux<Object> body) {
         return Flux.defer(() -> {
             var ended = new CompletableFuture<Object>();

@@ -15,7 +15,7 @@ final class Sources implements Basis {
     private static final Refusal BEHIND =
             new Refusal(false, "", "the outside changes of the database are not read within concord.database.max-lag");
     private static final Refusal UNKNOWN_LIST = new Refusal(
-            false, "", "the other instances may not know concord.database.tables; see the application's log");
+            false, "", "this instance could not send concord.database.tables to the others; see the application's log");
     private static final Refusal EXTENDED = new Refusal(
             true,
             "",

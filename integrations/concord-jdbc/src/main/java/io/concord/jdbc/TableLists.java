@@ -22,7 +22,7 @@ final class TableLists {
     private static final long TRUST_NANOS = TIME_TO_LIVE.toNanos() - RENEWAL_NANOS;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The dialect is not known at the start, so all names are cut as in the one with the shortest. */
+    /** Cuts all names to PostgreSQL's limit, because the dialect is unknown at the start. */
     private static final Lexer NAMES = Dialect.POSTGRESQL.lexer(false);
 
     private final Database database;
@@ -45,7 +45,7 @@ final class TableLists {
         return nowNanos - trustedUntilNanos < 0;
     }
 
-    /** Reads the lists and renews the own one, if that is due. Logs a failure. */
+    /** Reads the lists and renews this instance's list, if that is due. Logs a failure. */
     void update(long nowNanos) {
         if (nowNanos - dueNanos < 0 && (isFailing || !isOld(listed))) {
             return;
@@ -62,8 +62,8 @@ final class TableLists {
         } catch (RuntimeException e) {
             LOG.log(
                     isFailing ? Level.DEBUG : Level.WARNING,
-                    "concord.database.tables cannot be exchanged with the other instances. If that lasts, the methods of"
-                            + " following caches run: " + e.getMessage());
+                    "concord.database.tables cannot be exchanged with the other instances. If that lasts, caches with"
+                            + " follow-database serve no hits: " + e.getMessage());
             isFailing = true;
             dueNanos = nowNanos + RETRY_NANOS;
         }
@@ -73,7 +73,10 @@ final class TableLists {
         return database.changesOf(CHANGED).isChangedSince(known.stamp());
     }
 
-    /** This instance may have written a new table while it was cut off. Before it knows the catalog, each write evicts all tables. */
+    /**
+     * Evicts all tables if another instance has listed a new one. This instance may have written that table while it was disconnected.
+     * That is needless before the catalog is known, because each write then evicts all tables.
+     */
     private void read() {
         long stamp = database.changes().stamp();
         var before = listed.tables();
@@ -102,7 +105,8 @@ final class TableLists {
     }
 
     /**
-     * Like {@link Database#commit}. Another instance can list a table and load from it during the commit, so the end looks again.
+     * Like {@link Database#commit}. Another instance can list a table and load from it during the commit, so the lists are
+     * checked again afterwards.
      *
      * @param unlisted see {@link Effect#unlistedWrites}
      */

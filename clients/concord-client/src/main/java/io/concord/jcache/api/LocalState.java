@@ -23,7 +23,7 @@ public interface LocalState {
         /** Adds a key, or renews it. A full store still accepts a renewal. */
         CompletionStage<?> add(String key, Duration timeToLive);
 
-        /** The read is linearizable. */
+        /** Returns the keys of all instances. The read is linearizable. */
         CompletionStage<Set<String>> read();
     }
 

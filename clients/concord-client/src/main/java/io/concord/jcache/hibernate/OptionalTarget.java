@@ -10,12 +10,13 @@ import org.hibernate.mapping.UnionSubclass;
 import org.hibernate.mapping.Value;
 
 /**
- * The target of an eager reference that can be missing although the column has its id. A load sets such a reference to null, and
- * caches that. If an entry still has the id, {@code find} returns null for the whole entity. So the entry depends on its target.
+ * An entity that can be missing while an eager reference still has its id, as after a soft delete. Hibernate loads and caches such a
+ * reference as null. If an older cache entry has the id, {@code find} returns null for the referring entity. So that entry must be
+ * evicted when the target appears or disappears.
  *
  * @param root the name of the target's root entity
  * @param restriction the condition that hides rows; empty for none
- * @param canComeLater whether no foreign key keeps a reference from preceding its target
+ * @param canComeLater whether the target can be inserted after the reference, because there is no foreign key
  */
 record OptionalTarget(String root, String restriction, boolean canComeLater) {
     static Optional<OptionalTarget> of(Value value, Metadata metadata) {

@@ -53,7 +53,7 @@ record RowWrite(
         }
     }
 
-    /** Returns the session's memory of the entity; null if it has none, or if that may come from a detached entity. */
+    /** Returns the session's record of the entity as it was loaded; null if there is none, or if the entity may have been detached. */
     @Nullable EntityEntry entry() {
         return object == null || TransactionContext.of(session).hasDetached
                 ? null

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/** Stores each followed key as an empty entry. They have a namespace of their own, because a cache with entries is not direct. */
+/** Stores each followed key as an empty entry. The entries have their own namespace, because a cache with entries must evict through the log. */
 public final class StoredFollowedKeys implements LocalState.FollowedKeys {
     private static final Value EMPTY = Value.of(new byte[0], "text/plain");
 
@@ -65,8 +65,8 @@ public final class StoredFollowedKeys implements LocalState.FollowedKeys {
     private Set<String> keysOf(Reply reply) {
         var page = (BatchOutcome.KeyPage) reply.outcome();
         if (page.more()) {
-            throw new IllegalStateException(
-                    "namespace '" + namespace + "' has more than " + page.keys().size() + " keys; follow fewer");
+            throw new IllegalStateException("namespace '" + namespace + "' has more than "
+                    + page.keys().size() + " keys, the limit; shorten concord.database.tables");
         }
         return page.keys().stream().map(Key::text).collect(Collectors.toUnmodifiableSet());
     }

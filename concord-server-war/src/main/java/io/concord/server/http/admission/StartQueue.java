@@ -20,12 +20,12 @@ public final class StartQueue {
     private static final Duration IGNORED = Duration.ofSeconds(1);
 
     /**
-     * A request passes the queue more than once, so it can reach the application after a later probe. This counts probes and not time,
-     * because a process with little processor time needs longer for its backlog.
+     * A request passes the queue more than once, so it can reach the application after a later probe. So a wait counts for this many
+     * further probes. A fixed time would be too short on a busy machine.
      */
     private static final int REMEMBERED_PROBES = 10;
 
-    /** The probes end after this many without a wait. */
+    /** The probes end when this many in a row have not waited. */
     private static final int WARM_PROBES = 50;
 
     private final LongSupplier nanoTime;
