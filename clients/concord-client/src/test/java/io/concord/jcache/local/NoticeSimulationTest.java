@@ -96,6 +96,18 @@ class NoticeSimulationTest {
         assertThat(seedsWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
     }
 
+    @Test
+    void a_writer_sends_a_notice_if_its_block_has_expired() {
+        Consumer<Stage> situation = stage -> {
+            stage.application.blocks = true;
+            var transaction = stage.writer.begin(stage.row, true);
+            stage.world.run(62_000);
+            stage.writer.commit(stage.row, transaction);
+        };
+
+        assertThat(seedsWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
+    }
+
     private static long[] seedsWithOldValues(Consumer<Stage> situation, Bug bug, Set<SubscriberSafeguard> safeguards) {
         return LongStream.range(0, SEEDS)
                 .filter(seed -> {
