@@ -28,7 +28,9 @@ public final class StoreComparison {
         }
     }
 
-    private final Turns turns = new Turns();
+    /** On two cores, Concord's members compile their code for about 15 rounds. */
+    private final Turns turns = new Turns(30, 7, 500);
+
     private final Table starts = new Table("after a start", List.of("Concord", "etcd", "ZooKeeper"));
     private final byte[] value = new byte[VALUE_BYTES];
 
