@@ -230,6 +230,9 @@ final class Catalog {
                 doubt("it reads " + name + ", whose changes cannot be seen");
             } else if (is(Kind.TABLE, name)) {
                 (isFollowed(name) ? reads : unlisted).add(root(name));
+            } else if (isFollowed(name) && !is(Kind.VIEW, name)) {
+                // An outside migration may have created it since the catalog was read.
+                reads.add(name);
             }
         }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -76,6 +77,12 @@ final class LazyParts {
         }
         if (object instanceof Map<?, ?> map) {
             return Stream.concat(map.keySet().stream(), map.values().stream());
+        }
+        if (object instanceof Map.Entry<?, ?> entry) {
+            return Stream.of(entry.getKey(), entry.getValue());
+        }
+        if (object instanceof AtomicReference<?> reference) {
+            return Stream.ofNullable(reference.get());
         }
         if (object instanceof Optional<?> optional) {
             return optional.stream();

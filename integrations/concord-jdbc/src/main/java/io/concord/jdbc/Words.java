@@ -21,8 +21,8 @@ final class Words {
     private static final Set<String> NEUTRAL =
             Set.of("set", "reset", "savepoint", "release", "listen", "unlisten", "notify");
     private static final Set<String> UNSEEN_READS = Set.of("show", "describe", "desc", "declare", "fetch", "close");
-    private static final Set<String> COMMITS = Set.of(
-            "commit", "end", "rollback", "abort", "lock", "unlock", "analyze", "vacuum", "checkpoint", "discard");
+    private static final Set<String> COMMITS =
+            Set.of("commit", "end", "rollback", "abort", "lock", "unlock", "vacuum", "checkpoint", "discard");
     private static final Set<String> DEFINITIONS =
             Set.of("create", "alter", "drop", "rename", "do", "import", "runscript");
     private static final Set<String> AFTER_BEGIN = Set.of("", "work", "transaction", "isolation", "read");
@@ -101,7 +101,7 @@ final class Words {
             traits.addAll(List.of(Trait.BEGINS, Trait.MAY_COMMIT));
         } else if (verb.equals("use")) {
             usedDatabases.add(token(statement, 1).text());
-        } else if (verb.equals("truncate") && !plain.contains("cascade")) {
+        } else if (verb.equals("analyze") || (verb.equals("truncate") && !plain.contains("cascade"))) {
             traits.add(Trait.MAY_COMMIT);
             scan(statement);
         } else if (COMMITS.contains(verb) && !second.equals("prepared")) {
@@ -146,7 +146,8 @@ final class Words {
                 level = around.isEmpty() ? level : around.pop();
             } else if (token.kind() != Lexer.Kind.SYMBOL) {
                 var before = token(statement, at - 1).plain();
-                if (!before.equals(".") && !before.equals("as")) {
+                // A number can end with a point, as in "select 100. from".
+                if (token.plain().equals("from") || (!before.equals(".") && !before.equals("as"))) {
                     follow(statement, at, level);
                 }
                 addName(statement, at, level);

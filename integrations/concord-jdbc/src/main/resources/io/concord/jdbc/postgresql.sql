@@ -2,7 +2,7 @@
 with relation as (
   select c.oid, c.xmin as version, c.relkind, n.nspname::text as schema, c.relname::text as name
   from pg_class c join pg_namespace n on n.oid = c.relnamespace
-  where c.relkind in ('r', 'p', 'v', 'm', 'f') and n.nspname !~ '^pg_' and n.nspname <> 'information_schema')
+  where c.relkind in ('r', 'p', 'v', 'm', 'f', 'S') and n.nspname !~ '^pg_' and n.nspname <> 'information_schema')
 select case when relkind in ('r', 'p') then 'TABLE' else 'UNSEEN_TABLE' end, schema, name, oid || ' ' || version
   from relation where relkind <> 'v'
 union all select 'VIEW', schema, name, pg_get_viewdef(oid) from relation where relkind = 'v'

@@ -60,6 +60,9 @@ class CatalogTest {
             POSTGRESQL | select * from "Odd ""name" | odd "name
             POSTGRESQL | select id, role, a.role, max(role) as role from a where role = 1 order by role | a
             POSTGRESQL | select * from a join b on a.role = role | a b
+            POSTGRESQL | select price / 100. from a | a
+            POSTGRESQL | select a.as from a | a
+            POSTGRESQL | select a.from, a.role from a | a
             POSTGRESQL | select * from both | a b
             POSTGRESQL | select * from north | stock
             POSTGRESQL | select * from guarded | b guarded
@@ -102,6 +105,8 @@ class CatalogTest {
             MARIADB | update role r join (b join role) on r.id = b.id set r.x = 1 | b
             MARIADB | delete x from role, b as x where 1 | b
             MARIADB | insert low_priority ignore b set x = 1 | b
+            MARIADB | analyze update b set x = 1 | b
+            MARIADB | analyze table b | ~~
             MARIADB | update both set role = 1 | a b
             MARIADB | update hidden set role = 1 | *
             MARIADB | update other.role set x = 1 | *

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apache.ibatis.annotations.CacheNamespace;
@@ -343,7 +344,7 @@ class LibrariesTest {
 
     @Test
     void a_result_is_dropped_once_a_caller_has_loaded_a_lazy_part(CapturedOutput log) {
-        Supplier<Object> load = () -> Optional.of(List.of(product(2)));
+        Supplier<Object> load = () -> Optional.of(List.of(Map.entry("best", new AtomicReference<>(product(2)))));
 
         shop.inTransaction(status -> {
             shop.fill(Style.LOADER, "lazy", load);

@@ -3,6 +3,7 @@ package io.concord.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.jdbc.Instance.Style;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,13 @@ class OwnWritesOnServersTest {
                     "create table clicks (price int)",
                     "create rule reprice as on insert to clicks do also " + RAISE,
                     "create table imports (id int, price int default raised())",
-                    "create table special () inherits (product)");
+                    "create table special () inherits (product)",
+                    "create sequence invoice_number");
+        }
+
+        @Test
+        void the_state_of_a_sequence_is_not_cached() {
+            reader.assertNeverHits(Style.PLAIN, "number", reader.loadOf("select last_value from invoice_number"));
         }
 
         @Test

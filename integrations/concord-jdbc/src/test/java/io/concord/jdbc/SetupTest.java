@@ -125,6 +125,19 @@ class SetupTest {
         assertThat(running.ask(PRICE)).isEqualTo("[11]");
     }
 
+    @Test
+    void a_listed_table_is_followed_as_soon_as_an_outside_migration_has_created_it() {
+        var shop = start("concord.database.tables=product,coupon");
+        var query = "select count(*) from coupon";
+        shop.fill(PRICE);
+        database.run(List.of("create table coupon (id int)"));
+        shop.fill(query);
+
+        shop.sql().update("insert into coupon values (1)");
+
+        assertThat(shop.ask(query)).isEqualTo("[1]");
+    }
+
     static class TwoDatabases {
         @Bean
         DataSource pool(Environment environment) {
