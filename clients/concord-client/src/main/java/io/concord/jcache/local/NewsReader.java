@@ -136,6 +136,15 @@ final class NewsReader {
         return hasNews;
     }
 
+    /** A closed cache gets no invalidations. But its unfinished evictions must learn that they need the log. */
+    void applyIfClosed(LocalCache cache, News answer) {
+        if (!isOpen(cache)
+                && answer.caches().stream()
+                        .anyMatch(news -> !news.direct() && news.namespace().equals(cache.namespace()))) {
+            cache.cursor.mode = Mode.UNKNOWN;
+        }
+    }
+
     /** Follows the terms and the recoveries. Returns whether either has changed. */
     private boolean follow(News answer, Tick now) {
         var at = answer.position();

@@ -292,7 +292,10 @@ final class SubscriberState {
                 isComplete && (shared != null || lease == null));
         news += hasNews && shared != null ? 1 : 0;
         if (shared == null) {
-            sent.caches().forEach(cache -> caughtUp(cache, sent, answer.position(), nowNanos));
+            for (var cache : sent.caches()) {
+                reader.applyIfClosed(cache, answer);
+                caughtUp(cache, sent, answer.position(), nowNanos);
+            }
         } else if (isComplete) {
             shared.position = shared.position.max(answer.position());
             confirmedNews = Math.max(confirmedNews, sent.news());

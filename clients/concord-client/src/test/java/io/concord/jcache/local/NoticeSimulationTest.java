@@ -108,6 +108,38 @@ class NoticeSimulationTest {
         assertThat(seedsWithOldValues(situation, Bug.NONE, ALL)).isEmpty();
     }
 
+    @Test
+    void an_eviction_that_outlasts_its_cache_removes_a_value_that_is_shared_by_then() {
+        var stage = new Stage(new World(1, Bug.NONE), ALL);
+        stage.writer.connection.cutOffUntil = Long.MAX_VALUE;
+        var shared = stage.application.new Instance(Values.SHARED, ALL);
+        stage.world.every(20, () -> shared.call(stage.row));
+        stage.world.run(6_000);
+
+        var evicted = stage.writer.change(stage.row, Change.EVICT);
+        stage.writer.close(stage.row.cache());
+        stage.writer.connection.cutOffUntil = 0;
+        stage.world.run(6_000);
+
+        assertThat(evicted).isCompleted();
+        assertThat(stage.application.oldValues).isEmpty();
+    }
+
+    @Test
+    void an_eviction_that_outlasts_its_cache_leaves_the_values_of_other_keys() {
+        var stage = new Stage(new World(1, Bug.NONE), ALL);
+        stage.reads = false;
+
+        var evicted = stage.writer.change(stage.application.rows.get(1), Change.EVICT);
+        stage.writer.close(stage.row.cache());
+        stage.world.run(3_000);
+        long hits = stage.application.hits;
+        stage.reader.call(stage.row);
+
+        assertThat(evicted).isCompleted();
+        assertThat(stage.application.hits).isEqualTo(hits + 1);
+    }
+
     private static long[] seedsWithOldValues(Consumer<Stage> situation, Bug bug, Set<SubscriberSafeguard> safeguards) {
         return LongStream.range(0, SEEDS)
                 .filter(seed -> {
