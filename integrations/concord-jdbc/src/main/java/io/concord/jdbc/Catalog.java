@@ -231,7 +231,7 @@ final class Catalog {
             } else if (is(Kind.TABLE, name)) {
                 (isFollowed(name) ? reads : unlisted).add(root(name));
             } else if (isFollowed(name) && !is(Kind.VIEW, name)) {
-                // An outside migration may have created it since the catalog was read.
+                // An outside migration may have created this table since the catalog was read.
                 reads.add(name);
             }
         }

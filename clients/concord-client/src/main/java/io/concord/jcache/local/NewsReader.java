@@ -136,7 +136,7 @@ final class NewsReader {
         return hasNews;
     }
 
-    /** A closed cache gets no invalidations. But its unfinished evictions must learn that they need the log. */
+    /** Sends the unfinished evictions of a closed cache through the log, if the answer says that the cache is no longer direct. */
     void applyIfClosed(LocalCache cache, News answer) {
         if (!isOpen(cache)
                 && answer.caches().stream()
