@@ -6,6 +6,7 @@ import io.concord.cli.dev.cluster.ServerCertificates;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.layout.ClusterLayout;
 import io.concord.cli.dev.layout.FreePorts;
+import io.concord.client.Concord;
 import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,10 +74,18 @@ public final class StoreStarter implements LauncherSessionListener {
             Runtime.getRuntime().addShutdownHook(new Thread(started::close, "stop-cluster"));
             started.startAllAndAwaitReady(START_TIMEOUT);
             writeSettings(started);
+            awaitFirstAnswer();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** The first request loads the classes for TLS, tokens and batches. That takes seconds while other modules run their tests. */
+    private static void awaitFirstAnswer() {
+        try (var concord = Concord.builder().timeout(Duration.ofMinutes(1)).connect()) {
+            concord.entries().get("first");
         }
     }
 
