@@ -17,17 +17,21 @@ import java.util.Properties;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.interceptor.SimpleKey;
 
-/** A rolling deployment of an application with local values: one JVM has the client of the last release. */
+/** A rolling deployment of an application with local values: one JVM has the client of a release. */
 @Tag("long")
 @OnEmbeddedHost
 class LocalKeysUpgradeIT {
-    @Test
-    void old_and_new_clients_evict_each_others_keys(Host host) throws IOException {
-        try (var old = start(host, ServerRelease.lastClientClassPath());
-                var current = start(host, OtherJvm.CLASS_PATH)) {
+    @ParameterizedTest
+    @ValueSource(strings = {ServerRelease.LAST, ServerRelease.LEVEL_4})
+    void old_and_new_clients_evict_each_others_keys(String release, Host host) throws IOException {
+        // A cache that the client of level 4 has used sends no notices for a minute.
+        var cache = "local-keys-" + release;
+        try (var old = start(host, ServerRelease.clientClassPath(release), cache);
+                var current = start(host, OtherJvm.CLASS_PATH, cache)) {
             for (int key = 0; key < Shop.KEYS.size(); key++) {
                 for (var change : List.of("evict ", "put ")) {
                     assertReaches(old, change + key, current, key);
@@ -48,9 +52,9 @@ class LocalKeysUpgradeIT {
         assertThat(reader.execute("has " + key)).as("after %s", change).isEqualTo("false");
     }
 
-    private static OtherJvm start(Host host, String classPath) throws IOException {
+    private static OtherJvm start(Host host, String classPath, String cache) throws IOException {
         return OtherJvm.start(
-                OtherJvm.command(classPath, Shop.class),
+                OtherJvm.command(classPath, Shop.class, cache),
                 Map.of(
                         "CONCORD_ENDPOINTS",
                         host.endpoint("n1").toString(),
@@ -83,7 +87,7 @@ class LocalKeysUpgradeIT {
         }
     }
 
-    /** The application. A command is a verb and the index of a key. */
+    /** The application. Its argument names the cache. A command is a verb and the index of a key. */
     static final class Shop {
         static final List<Object> KEYS = List.of(
                 7L,
@@ -107,7 +111,7 @@ class LocalKeysUpgradeIT {
             var manager = ConcordCacheManager.builder(null, properties)
                     .cacheDefaults(CacheSettings.DEFAULTS.withValues(Values.LOCAL))
                     .build();
-            var cache = Objects.requireNonNull(manager.getCache("local-keys"));
+            var cache = Objects.requireNonNull(manager.getCache(arguments[0]));
             OtherJvm.answer(line -> {
                 var words = line.split(" ", -1);
                 var key = KEYS.get(Integer.parseInt(words[1]));

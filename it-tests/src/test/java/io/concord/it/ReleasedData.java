@@ -89,10 +89,10 @@ record ReleasedData(String release) {
 
     static CacheManager caches(LocalCluster cluster, Map<String, String> settings) {
         var properties = new Properties();
-        properties.putAll(settings);
         properties.setProperty(
                 "concord.client.token", cluster.tokens().mint("alice", TokenGroup.WRITER, Duration.ofDays(1)));
         properties.setProperty("concord.client.timeout-millis", "30000");
+        properties.putAll(settings);
         return new ConcordCachingProvider()
                 .getCacheManager(URI.create("concord+" + cluster.endpoint(NODE)), null, properties);
     }

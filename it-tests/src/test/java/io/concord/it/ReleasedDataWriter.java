@@ -51,9 +51,11 @@ class ReleasedDataWriter {
     private final Concord alice = ReleasedData.client(cluster, "alice").connect();
     private final Concord bob = ReleasedData.client(cluster, "bob").connect();
     private final ReleasedCaches caches = new ReleasedCaches(cluster);
+    private final List<ReleasedShop> shops = new ArrayList<>();
 
     @AfterEach
     void close() {
+        shops.forEach(ReleasedShop::close);
         caches.close();
         alice.close();
         bob.close();
@@ -91,6 +93,7 @@ class ReleasedDataWriter {
         writeCaches(part);
         caches.write(part);
         caches.writeLevel4(part);
+        writeShop(part);
         writeNamedImport(part);
         alice.services().register(new Instance("shop-" + part, "a", "a.example", 8443, Map.of("zone", "Zürich")));
         alice.services().register(new Instance("shop-" + part, "b.example", 8080));
@@ -181,6 +184,26 @@ class ReleasedDataWriter {
                 .isEmpty());
         run("copy", "--prefix", prefix, "--to", "config/copied-" + part + "/");
         run("move", "--prefix", "config/copied-" + part + "/", "--to", "config/moved-" + part + "/");
+    }
+
+    private void writeShop(String part) throws IOException {
+        // With the first rule, groups lose their roles.
+        putRule("writers", """
+                {"groups": ["concord-writer"],
+                 "grants": [{"namespace": "*", "key": "**", "verbs": ["read", "write", "delete", "watch"]}]}""");
+        putRule("shop-" + part, """
+                {"subjects": ["shop-%s"],
+                 "grants": [{"namespace": "shop-%s.**", "key": "**", "verbs": ["read", "write", "delete", "watch"]}]}""".formatted(part, part));
+        var shop = new ReleasedShop(cluster, part);
+        shops.add(shop);
+        shop.write();
+        // concord-jdbc stores this text in the application's database.
+        alice.entries().put("owners/" + part, shop.tables().identity());
+    }
+
+    private void putRule(String name, String rule) throws IOException {
+        var answer = http.sendJson("PUT", "/v1/rules/" + name, rule);
+        assertThat(answer.statusCode()).as(Client.text(answer)).isIn(200, 201);
     }
 
     private void writeNamedImport(String part) {

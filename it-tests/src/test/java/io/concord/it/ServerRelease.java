@@ -19,13 +19,16 @@ record ServerRelease(Path war, Path classes, Path core) {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
     /** The newest release. */
-    static final String LAST = "9c29bd2f";
+    static final String LAST = "7ade5f2c";
+
+    /** The newest release of format level 4, whose local caches evict through the Raft log. */
+    static final String LEVEL_4 = "9c29bd2f";
 
     /** The newest release of format level 3, which has no local caches. */
     static final String LEVEL_3 = "fcd284b2";
 
     /** The releases whose client and adapter for Spring are built, too. */
-    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_3);
+    private static final Set<String> WITH_CLIENT = Set.of(LAST, LEVEL_4, LEVEL_3);
 
     /** Returns the release that this build has installed. */
     static ServerRelease current() {

@@ -190,40 +190,69 @@ class UpgradeIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void local_caches_of_both_releases_work_while_members_leave_the_last_release_go_back_and_leave_it_for_good()
+    void local_caches_of_both_releases_work_while_members_leave_level_4_go_back_and_leave_it_for_good()
             throws Exception {
-        var last = ServerRelease.built(ServerRelease.LAST);
-        start(last);
+        start(ServerRelease.built(ServerRelease.LEVEL_4));
         try (var database = new Postgres();
                 var rows = new VersionClients(Host.of(cluster), RowsApplication.class, "upgrade-local-calls")) {
             database.execute(RowsApplication.SCHEMA);
-            rows.start(0, database.url(), "0", RowsApplication.LOCAL);
-            rows.startWith(ServerRelease.lastClientClassPath(), 1, database.url(), "1", RowsApplication.LOCAL);
-            awaitLocalHitsAndWrites(rows);
-            restart("n1", ServerRelease.current(), true);
-            restart("n2", ServerRelease.current(), true);
-            if (Clusters.leader(cluster, ALL, TIMEOUT).equals("n3")) {
-                done("leader", "move");
-            }
-            assertThat(admin("n1").post("/v1/cluster/snapshot").statusCode()).isEqualTo(200);
-            awaitLocalHitsAndWrites(rows);
-            restart("n1", last, true);
-            awaitLocalHitsAndWrites(rows);
-            restart("n1", ServerRelease.current(), true);
-            restart("n3", ServerRelease.current(), true);
+            upgradeBesideLocalCaches(ServerRelease.LEVEL_4, rows, database);
             finishUpgrade();
             awaitLocalHitsAndWrites(rows);
 
             // Without the released client, the cache becomes direct. Its return ends that.
             rows.start(1, database.url(), "1", RowsApplication.LOCAL);
             rows.awaitUntil("evictions without commits", () -> evictsWithoutCommits(rows));
-            rows.startWith(ServerRelease.lastClientClassPath(), 1, database.url(), "1", RowsApplication.LOCAL);
+            rows.startWith(
+                    ServerRelease.clientClassPath(ServerRelease.LEVEL_4),
+                    1,
+                    database.url(),
+                    "1",
+                    RowsApplication.LOCAL);
             awaitLocalHitsAndWrites(rows);
             rows.finish();
 
             assertThat(rows.history().staleReads()).isEmpty();
         }
         ALL.forEach(this::assertNoOtherDigest);
+    }
+
+    @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void local_caches_of_both_releases_work_while_members_leave_the_last_release_go_back_and_leave_it_for_good()
+            throws Exception {
+        start(ServerRelease.built(ServerRelease.LAST));
+        try (var database = new Postgres();
+                var rows = new VersionClients(Host.of(cluster), RowsApplication.class, "upgrade-direct-calls")) {
+            database.execute(RowsApplication.SCHEMA);
+            upgradeBesideLocalCaches(ServerRelease.LAST, rows, database);
+            // This also succeeds if both releases have the same format level.
+            done("upgrade", "finish");
+            awaitLocalHitsAndWrites(rows);
+            rows.awaitUntil("evictions without commits", () -> evictsWithoutCommits(rows));
+            rows.finish();
+
+            assertThat(rows.history().staleReads()).isEmpty();
+        }
+        ALL.forEach(this::assertNoOtherDigest);
+    }
+
+    /** Starts today's client as 0 and the release's client as 1. Then upgrades all members; one of them goes back once. */
+    private void upgradeBesideLocalCaches(String release, VersionClients rows, Postgres database) throws IOException {
+        rows.start(0, database.url(), "0", RowsApplication.LOCAL);
+        rows.startWith(ServerRelease.clientClassPath(release), 1, database.url(), "1", RowsApplication.LOCAL);
+        awaitLocalHitsAndWrites(rows);
+        restart("n1", ServerRelease.current(), true);
+        restart("n2", ServerRelease.current(), true);
+        if (Clusters.leader(cluster, ALL, TIMEOUT).equals("n3")) {
+            done("leader", "move");
+        }
+        assertThat(admin("n1").post("/v1/cluster/snapshot").statusCode()).isEqualTo(200);
+        awaitLocalHitsAndWrites(rows);
+        restart("n1", ServerRelease.built(release), true);
+        awaitLocalHitsAndWrites(rows);
+        restart("n1", ServerRelease.current(), true);
+        restart("n3", ServerRelease.current(), true);
     }
 
     /** Two tenths of the writes evict a tag, which always needs a commit. */

@@ -31,6 +31,7 @@ final class JavaApi {
             Map.entry("concord-client", "io.concord"),
             Map.entry("concord-config", "io.concord"),
             Map.entry("concord-embedded", "io.concord.embedded"),
+            Map.entry("concord-jdbc", "io.concord"),
             Map.entry("concord-openfeature", "io.concord"),
             Map.entry("concord-shedlock", "io.concord"),
             Map.entry("concord-spring-adapter", "io.concord"),

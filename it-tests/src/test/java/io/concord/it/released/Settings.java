@@ -18,8 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
  * the Compose file.
  */
 final class Settings {
-    private static final List<String> BOOT_MODULES =
-            List.of("concord-spring-boot-autoconfigure", "concord-spring-cloud", "concord-spring-session");
+    private static final List<String> BOOT_MODULES = List.of(
+            "concord-jdbc", "concord-spring-boot-autoconfigure", "concord-spring-cloud", "concord-spring-session");
     private static final String BOOT_METADATA = "target/classes/META-INF/spring-configuration-metadata.json";
     private static final Path COMPOSE = Path.of("../deploy/compose/.env.example");
     private static final Pattern VARIABLE = Pattern.compile("(?m)^#?([A-Z_]+)=");
