@@ -38,7 +38,8 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
             if (!put.isLoad()) {
                 expect(key);
             }
-            afterCommit("a put", () -> put, eviction(key));
+            boolean mustStay = put.call() == null && writes.cache().results.keepsEntries();
+            afterCommit("a put", () -> put, mustStay ? () -> put : eviction(key));
         } else {
             direct.put(key, value);
         }

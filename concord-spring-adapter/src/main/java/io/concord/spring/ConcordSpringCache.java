@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import java.util.Objects;
 import java.util.Set;
@@ -127,7 +128,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
             return;
         }
         unwrapped.check(getName());
-        if (methods.settings.eviction().evictable().orElse(true)) {
+        if (!methods.results.keepsEntries()) {
             writes.directMisses().missed(key, methods.results.stamp());
         }
     }
@@ -244,14 +245,19 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     public void putTagged(Object key, @Nullable Object value, Set<String> tags) {
         writes.directMisses().take(key);
         var stored = storable(key, value);
-        Stages.await(methods.awaited(methods.in(MethodCall.current()).put(key, stored, tags), false));
+        Stages.await(methods.awaited(forDirectPut().put(key, stored, tags), false));
+    }
+
+    private CachedResults forDirectPut() {
+        methods.watchDirectPut(false);
+        return methods.in(MethodCall.current()).forDirectPuts();
     }
 
     /** Fails while the cluster is unavailable, whatever the settings: only the cluster can tell that no other value is stored. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         writes.directMisses().take(key);
-        return toValueWrapper(Stages.await(methods.in(MethodCall.current()).putIfAbsent(key, toStoreValue(value))));
+        return toValueWrapper(Stages.await(forDirectPut().putIfAbsent(key, toStoreValue(value))));
     }
 
     @Override

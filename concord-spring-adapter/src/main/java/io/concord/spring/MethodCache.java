@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
@@ -20,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongBiFunction;
 import javax.cache.integration.CacheWriterException;
@@ -47,6 +49,7 @@ final class MethodCache implements ResultPolicy {
     /** Null unless the cache follows its database. */
     final @Nullable DatabaseFollower follower;
 
+    private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
     private final String name;
     private final ResultMode mode;
     private final Outage outage;
@@ -98,6 +101,25 @@ final class MethodCache implements ResultPolicy {
             load.doubt("it uses cache '" + name + "', which does not follow the database");
         }
         return results;
+    }
+
+    /** Call it for a direct put. The log tells once that a rollback has discarded one. */
+    void watchDirectPut(boolean isDelayed) {
+        var transaction = hasWarnedOfRollback.get() ? null : DatabaseWork.transaction();
+        if (transaction == null || (!isDelayed && (transaction.isReadOnly() || results.keepsEntries()))) {
+            return;
+        }
+        transaction.atEnd(hasWarnedOfRollback, outcome -> {
+            if (outcome != Outcome.COMMITTED && !hasWarnedOfRollback.getAndSet(true)) {
+                LOG.log(
+                        Level.WARNING,
+                        "cache '" + name + "': a rollback has discarded a direct put."
+                                + " If the value must stay, like a count of failed logins,"
+                                + " set evictable=false and values=shared for this cache"
+                                + (isDelayed ? ", and do not make its cache manager transaction-aware" : ""));
+            }
+            return CompletableFuture.completedFuture(outcome);
+        });
     }
 
     /** See {@link CachedResults#expectChange}. */

@@ -20,8 +20,10 @@ final class ReactiveTransactions implements TransactionSynchronization {
 
     private final CacheTransaction all = new CacheTransaction();
     private final long beganNanos;
+    private final boolean isReadOnly;
 
-    private ReactiveTransactions(long beganNanos) {
+    private ReactiveTransactions(long beganNanos, boolean isReadOnly) {
+        this.isReadOnly = isReadOnly;
         this.beganNanos = beganNanos;
     }
 
@@ -31,7 +33,14 @@ final class ReactiveTransactions implements TransactionSynchronization {
                 .onErrorComplete(NoTransactionException.class)
                 .filter(TransactionSynchronizationManager::isSynchronizationActive)
                 .map(ReactiveTransactions::of)
-                .doOnNext(joined -> joined.calls.add(call.apply(joined.beganNanos)));
+                .doOnNext(joined -> joined.add(call.apply(joined.beganNanos)));
+    }
+
+    private void add(CacheTransaction call) {
+        if (isReadOnly) {
+            call.setReadOnly();
+        }
+        calls.add(call);
     }
 
     /** Synchronized, because the calls of one transaction can run on several threads. */
@@ -41,7 +50,9 @@ final class ReactiveTransactions implements TransactionSynchronization {
                 return own;
             }
         }
-        var first = new ReactiveTransactions(TransactionStarts.ofReactive(manager.getCurrentTransactionName()));
+        var first = new ReactiveTransactions(
+                TransactionStarts.ofReactive(manager.getCurrentTransactionName()),
+                manager.isCurrentTransactionReadOnly());
         manager.registerSynchronization(first);
         return first;
     }

@@ -41,6 +41,8 @@ final class Transactions implements TransactionSynchronization {
     /** Without an actual transaction, each statement commits by itself. */
     private final boolean atomic = TransactionSynchronizationManager.isActualTransactionActive();
 
+    private final boolean readOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+
     private @Nullable CacheTransaction changes;
 
     /** Gets the changes of the first reported commit, unless {@link JtaTransactions} does. */
@@ -155,6 +157,10 @@ final class Transactions implements TransactionSynchronization {
             var outer = around != null ? around.changes() : atomic ? outer() : null;
             repeated = outer == null ? new CacheTransaction() : null;
             changes = atomic ? CacheTransaction.collecting(outer == null ? repeated : outer) : new CacheTransaction();
+            // A transaction whose start was not reported may be a part of one that writes.
+            if (readOnly && (around != null ? around.changes().isReadOnly() : isReported || !atomic)) {
+                changes.setReadOnly();
+            }
             if (completing) {
                 changes.beforeCommit();
             }

@@ -54,7 +54,7 @@ final class UnwrappedAdvice {
         }
     }
 
-    private static boolean isCalledByAdvice() {
+    static boolean isCalledByAdvice() {
         return WALKER.walk(frames -> frames.limit(FRAMES_MAX)
                 .map(StackWalker.StackFrame::getClassName)
                 .takeWhile(name -> !name.equals(MethodCall.class.getName()))

@@ -50,7 +50,7 @@ record Writes(
             return new Write(call, true, results -> CompletableFuture.completedFuture(false));
         }
         var stamp = directMisses.take(key);
-        var store = call == null ? direct(stamp) : ofMethod(call, miss);
+        var store = call == null ? direct(stamp, delayed) : ofMethod(call, miss);
         var isLoad = call != null && miss != null && !call.method().hasCachePut;
         var raced = call != null && call.snapshots().isRaced();
         var returned = call == null || value == null ? value : call.snapshots().asReturned(value);
@@ -87,13 +87,17 @@ record Writes(
         return (results, key, value) -> results.fill(key, call.toStore(cache, value), stamp);
     }
 
-    private Store direct(OptionalLong missStamp) {
+    private Store direct(OptionalLong missStamp, boolean delayed) {
         if (missStamp.isPresent() && cache.results.isLocal() && UnwrappedAdvice.isLoad()) {
             return (results, key, value) -> results.fill(key, value, missStamp.getAsLong());
         }
-        var since = missStamp.isEmpty() ? stampInTransaction() : OptionalLong.empty();
+        cache.watchDirectPut(delayed);
+        // Without a proxy, the puts of annotations come here, too. A rollback must still remove them.
+        boolean isOfAdvice = cache.results.keepsEntries() && UnwrappedAdvice.isCalledByAdvice();
+        boolean actsAtOnce = cache.results.keepsEntries() && !isOfAdvice;
+        var since = missStamp.isEmpty() && !actsAtOnce ? stampInTransaction() : OptionalLong.empty();
         return (plain, key, value) -> {
-            var results = plain.forDirectPuts();
+            var results = isOfAdvice ? plain : plain.forDirectPuts();
             var put = missStamp.isPresent()
                     ? cache.tolerating(results.fillOrEvict(key, value, missStamp.getAsLong()), RefusedException.class)
                     : change(results, key, value, since);
@@ -148,7 +152,7 @@ record Writes(
         var found = new CompletableFuture<Boolean>();
         boolean cannotWait = atOnce
                 || DatabaseWork.hasCommittedParts()
-                || (call != null && call.method().mayHaveDecorator());
+                || (call == null ? cache.results.keepsEntries() : call.method().mayHaveDecorator());
         transaction.write(cannotWait, () -> start(write, transaction), stage -> {
             if (!found.isDone()) {
                 found.complete(awaitNow.test(stage));

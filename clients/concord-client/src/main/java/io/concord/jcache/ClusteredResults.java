@@ -50,6 +50,9 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     private final SharedLoads loads;
     final CallContext call;
 
+    /** Whether this is the view {@link #forDirectPuts}. */
+    final boolean hasDirectPuts;
+
     ClusteredResults(ClusteredCache<Object, Object> cache, ResultEntries entries, ResultState state) {
         var background = entries.background();
         this.cache = cache;
@@ -64,9 +67,10 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         this.settled = state::isSettled;
         this.loads = new SharedLoads(state);
         this.call = policy;
+        this.hasDirectPuts = false;
     }
 
-    ClusteredResults(ClusteredResults same, CallContext call) {
+    ClusteredResults(ClusteredResults same, CallContext call, boolean hasDirectPuts) {
         this.cache = same.cache;
         this.steps = same.steps;
         this.policy = same.policy;
@@ -78,11 +82,22 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         this.settled = same.settled;
         this.loads = same.loads;
         this.call = call;
+        this.hasDirectPuts = hasDirectPuts;
     }
 
     @Override
     public CachedResults in(CallContext context) {
-        return new ClusteredResults(this, context);
+        return new ClusteredResults(this, context, hasDirectPuts);
+    }
+
+    @Override
+    public CachedResults forDirectPuts() {
+        return new ClusteredResults(this, call, true);
+    }
+
+    @Override
+    public boolean keepsEntries() {
+        return entries.keepsEntries();
     }
 
     @Override
@@ -96,7 +111,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
     }
 
     final ResultCall rules() {
-        return new ResultCall(state, call);
+        return new ResultCall(state, call, hasDirectPuts);
     }
 
     @Override
@@ -319,7 +334,7 @@ sealed class ClusteredResults implements CachedResults, ResultParts.Source permi
         var tags = policy.tags(key, value);
         try {
             var slot = slotToCreate(key);
-            return rules().create(slot, () -> create(slot, value, tags)).thenApply(FillResult::existing);
+            return rules().create(slot, value, () -> create(slot, value, tags)).thenApply(FillResult::existing);
         } catch (UnsupportedKeyException e) {
             return CompletableFuture.failedFuture(e);
         }

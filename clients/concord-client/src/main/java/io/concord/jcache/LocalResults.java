@@ -31,25 +31,22 @@ final class LocalResults extends ClusteredResults {
 
     private final LocalEntries values;
     private final CacheStatistics statistics;
-    private final boolean mayBeLoad;
 
     LocalResults(ClusteredCache<Object, Object> cache, ResultEntries entries, LocalEntries values, ResultState state) {
         super(cache, entries, state);
         this.values = values;
         this.statistics = cache.open().wiring().statistics();
-        this.mayBeLoad = false;
     }
 
-    private LocalResults(LocalResults same, CallContext call, boolean mayBeLoad) {
-        super(same, call);
+    private LocalResults(LocalResults same, CallContext call, boolean hasDirectPuts) {
+        super(same, call, hasDirectPuts);
         this.values = same.values;
         this.statistics = same.statistics;
-        this.mayBeLoad = mayBeLoad;
     }
 
     @Override
     public CachedResults in(CallContext context) {
-        return new LocalResults(this, context, mayBeLoad);
+        return new LocalResults(this, context, hasDirectPuts);
     }
 
     @Override
@@ -59,7 +56,7 @@ final class LocalResults extends ClusteredResults {
 
     @Override
     void beforePut(Slot slot, Object value) {
-        if (mayBeLoad && slot instanceof LocalSlot local) {
+        if (hasDirectPuts && slot instanceof LocalSlot local) {
             local.watchPut(value);
         }
     }
@@ -112,7 +109,7 @@ final class LocalResults extends ClusteredResults {
 
     @Override
     Slot slot(Object key, Caller caller) {
-        return isLocal() ? values.slot(key, caller, state, mayBeLoad) : super.slot(key, caller);
+        return isLocal() ? values.slot(key, caller, state, hasDirectPuts) : super.slot(key, caller);
     }
 
     @Override

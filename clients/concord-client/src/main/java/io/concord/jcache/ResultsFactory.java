@@ -28,8 +28,9 @@ final class ResultsFactory {
     }
 
     CachedResults make(ClusteredCache<Object, Object> cache, Call<Object, Object> background, ResultPolicy policy) {
-        var entries = new ResultEntries(cache, background, policy.keyPrefix(), manager.localCaches.stamps());
         var settings = cache.open().settings();
+        var entries = new ResultEntries(
+                cache, background, policy.keyPrefix(), manager.localCaches.stamps(), settings.keepsEntries());
         var mode = settings.mode(policy);
         if (mode.isLocal() && !entries.hasLoaderOrWriter()) {
             if (cache.open()

@@ -71,6 +71,7 @@ public final class CacheTransaction {
     private volatile Phase phase = Phase.OPEN;
     private volatile Outcome outcome = Outcome.COMMITTED;
     private volatile @Nullable Changes changes;
+    private volatile boolean isReadOnly;
 
     /** Creates a transaction whose changes act at once, and are sent again at its end. Its calls need not know it when they read. */
     public CacheTransaction() {
@@ -158,6 +159,15 @@ public final class CacheTransaction {
     /** Returns whether the transaction has ended without a commit, so that none of its values may be stored. */
     public boolean hasFailed() {
         return open().outcome != Outcome.COMMITTED;
+    }
+
+    /** Declares that the transaction sees only committed data. A rollback then keeps its loads and its direct puts. */
+    public void setReadOnly() {
+        isReadOnly = true;
+    }
+
+    public boolean isReadOnly() {
+        return isReadOnly;
     }
 
     /** Returns whether the work of {@link #atEnd} is running. */

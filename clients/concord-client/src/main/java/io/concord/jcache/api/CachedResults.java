@@ -21,9 +21,14 @@ public interface CachedResults {
         return this;
     }
 
-    /** Returns a view for puts that may be loads. With local values, another instance then keeps its value if that is equal. */
+    /** Returns a view for the puts that the application makes itself. They may be loads, or data that exists only in the cache. */
     default CachedResults forDirectPuts() {
         return this;
+    }
+
+    /** Returns whether the cache has {@code evictable=false}. A {@linkplain #forDirectPuts direct put} then ignores its transaction. */
+    default boolean keepsEntries() {
+        return false;
     }
 
     /** Returns a new verifier for the hits of this cache. */

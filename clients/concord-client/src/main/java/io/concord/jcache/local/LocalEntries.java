@@ -71,8 +71,14 @@ public final class LocalEntries implements ResultStore {
     }
 
     /** Returns false while the cluster is too old, so that the values are shared. */
+    @Override
     public boolean isLocal() {
         return subscription.isSupported();
+    }
+
+    @Override
+    public String name() {
+        return shared.name();
     }
 
     public LocalKeys keys() {
@@ -251,6 +257,25 @@ public final class LocalEntries implements ResultStore {
         } else {
             cache.dropAll();
         }
+    }
+
+    @Override
+    public void dropLocally(Scope scope) {
+        if (scope instanceof Scope.One one) {
+            cache.drop(one.name().fingerprint());
+        } else {
+            cache.dropAll();
+        }
+    }
+
+    @Override
+    public boolean keepsEntries() {
+        return shared.keepsEntries();
+    }
+
+    @Override
+    public boolean mayLoseEntries() {
+        return !keepsEntries();
     }
 
     private void forgetEqual(LocalKeys.@Nullable Named key) {

@@ -32,11 +32,18 @@ public final class ResultEntries implements ResultStore {
     private final MethodKeys<Object> keys;
     private final Stamps stamps;
     private final RowRequests requests;
+    private final boolean keepsEntries;
 
     /** Types that even a new result did not fit, after an unchecked cast. Checking them would make every call a miss. */
     private final Set<Type> unreliable = ConcurrentHashMap.newKeySet();
 
-    public ResultEntries(ConcordCache<?, ?> cache, Call<Object, Object> background, String prefix, Stamps stamps) {
+    public ResultEntries(
+            ConcordCache<?, ?> cache,
+            Call<Object, Object> background,
+            String prefix,
+            Stamps stamps,
+            boolean keepsEntries) {
+        this.keepsEntries = keepsEntries;
         this.stamps = stamps;
         this.cache = cache;
         this.background = background;
@@ -58,6 +65,11 @@ public final class ResultEntries implements ResultStore {
     /** With read-through, only the read itself can tell a hit from a miss. */
     boolean readsThrough() {
         return wiring.loader().onMiss() && wiring.loader().isConfigured();
+    }
+
+    @Override
+    public String name() {
+        return cache.getName();
     }
 
     public String prefix() {
@@ -164,6 +176,11 @@ public final class ResultEntries implements ResultStore {
     @Override
     public boolean mayLoseEntries() {
         return wiring.store().opening().isEvictable();
+    }
+
+    @Override
+    public boolean keepsEntries() {
+        return keepsEntries;
     }
 
     /** Only with a coherent near cache. A writer must get the value before the caller can change it. */

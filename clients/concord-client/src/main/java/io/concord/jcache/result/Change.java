@@ -24,6 +24,8 @@ public final class Change {
 
     volatile boolean isSent;
 
+    volatile AfterRollback afterRollback = AfterRollback.EVICT;
+
     /** The value of a put, while no other change of its key has come after the stamp. */
     volatile @Nullable Put value;
 
@@ -40,6 +42,16 @@ public final class Change {
 
     /** Whether this is the note of a mark, which no notice can replace. */
     boolean needsLog;
+
+    /** The effect of a change whose transaction has not committed. */
+    enum AfterRollback {
+        /** The change becomes an eviction. */
+        EVICT,
+        /** The put stores its value, as after a commit. */
+        STORE,
+        /** The change is not sent, unless the outcome of the transaction is unknown. */
+        SKIP
+    }
 
     private Change(ResultState cache, Scope scope) {
         this.cache = cache;
@@ -78,6 +90,12 @@ public final class Change {
     /** Completes when all changes were sent for the first time. */
     public static CompletableFuture<?> sent(List<Change> changes) {
         return Stages.all(changes, change -> change.first);
+    }
+
+    /** Returns the change for a transaction that repeats it. A put may have stored its value by then. */
+    Change forOuterTransaction() {
+        afterRollback = afterRollback == AfterRollback.SKIP ? AfterRollback.EVICT : afterRollback;
+        return this;
     }
 
     /** Returns whether the change must keep its place among this instance's writes. The database orders the changes of a row. */

@@ -2,6 +2,7 @@ package io.concord.jcache.result;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.result.Change.AfterRollback;
 import io.concord.jcache.result.ResultStore.Held;
 import io.concord.jcache.result.ResultStore.Slot;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +34,11 @@ public final class ChangeSet implements CacheTransaction.Changes {
 
     private final Map<Target, Change> changes = new LinkedHashMap<>();
 
-    /** The entries that the transaction has filled, perhaps with uncommitted data. */
+    /** The shared entries that the transaction has filled, perhaps with uncommitted data. */
     private final Set<Target> filled = new HashSet<>();
+
+    /** Like {@link #filled}, for values that only this instance has. */
+    private final Set<Target> filledLocally = new HashSet<>();
 
     private final Map<Loaded, Load> privateLoads = new HashMap<>();
     private final Set<ResultState> privatelyChanged = new HashSet<>();
@@ -132,7 +137,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
     /** Replaces the earlier changes that this one covers. */
     public synchronized void add(Change change) {
         var target = new Target(change.cache, change.scope);
-        if (change.scope instanceof Scope.One && changes.size() >= TARGETS_MAX) {
+        if (change.scope instanceof Scope.One && changes.size() >= TARGETS_MAX && !change.cache.store.keepsEntries()) {
             change.first.complete(false);
             add(clearInsteadOf(change));
             return;
@@ -183,7 +188,18 @@ public final class ChangeSet implements CacheTransaction.Changes {
 
     /** Notes an entry that a rollback must remove. */
     synchronized void addFill(ResultState cache, Scope scope) {
-        filled.add(new Target(cache, filled.size() < TARGETS_MAX ? scope : Scope.ALL));
+        var all = cache.store.isLocal() ? filledLocally : filled;
+        all.add(new Target(cache, all.size() < TARGETS_MAX || cache.store.keepsEntries() ? scope : Scope.ALL));
+    }
+
+    /** Forgets the change and the load of an entry that was overwritten since. Returns whether the set still clears its cache. */
+    synchronized boolean withdraw(ResultState cache, Slot slot) {
+        var target = new Target(cache, slot.scope());
+        remove(target);
+        filled.remove(target);
+        filledLocally.remove(target);
+        privateLoads.remove(new Loaded(cache, slot.identity()));
+        return changes.containsKey(new Target(cache, Scope.ALL));
     }
 
     /** Keeps a loaded value for this transaction only. Returns an action that drops the value. */
@@ -220,7 +236,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
 
     @Override
     public synchronized int size() {
-        return changes.size() + filled.size() + (hasAnnounced ? 1 : 0);
+        return changes.size() + filled.size() + filledLocally.size() + (hasAnnounced ? 1 : 0);
     }
 
     @Override
@@ -229,11 +245,11 @@ public final class ChangeSet implements CacheTransaction.Changes {
         List<Target> ownFills;
         synchronized (this) {
             ownChanges = List.copyOf(changes.values());
-            ownFills = List.copyOf(filled);
+            ownFills = Stream.concat(filled.stream(), filledLocally.stream()).toList();
         }
         if (!ownChanges.isEmpty() || !ownFills.isEmpty()) {
             var set = of(other);
-            ownChanges.forEach(set::add);
+            ownChanges.forEach(change -> set.add(change.forOuterTransaction()));
             ownFills.forEach(target -> set.addFill(target.cache(), target.scope()));
         }
     }
@@ -301,10 +317,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
         List<Change> due;
         synchronized (this) {
             if (outcome != Outcome.COMMITTED) {
-                changes.values().forEach(change -> change.value = null);
-                filled.stream()
-                        .filter(target -> !changes.containsKey(target))
-                        .forEach(target -> changes.put(target, Change.evicting(target.cache(), target.scope(), null)));
+                undo(outcome);
             }
             shrink();
             endPrivateState();
@@ -317,8 +330,23 @@ public final class ChangeSet implements CacheTransaction.Changes {
         synchronized (this) {
             changes.clear();
             filled.clear();
+            filledLocally.clear();
         }
         return sent;
+    }
+
+    /** Removes the values that can hold uncommitted data. */
+    private void undo(Outcome outcome) {
+        for (var change : List.copyOf(changes.values())) {
+            if (change.afterRollback == AfterRollback.SKIP && outcome == Outcome.ROLLED_BACK) {
+                remove(new Target(change.cache, change.scope));
+            } else if (change.afterRollback != AfterRollback.STORE) {
+                change.value = null;
+            }
+        }
+        filledLocally.forEach(target -> target.cache().dropLocally(target.scope()));
+        filledLocally.stream().filter(target -> !target.cache().store.isLocal()).forEach(filled::add);
+        filled.forEach(target -> changes.putIfAbsent(target, Change.evicting(target.cache(), target.scope(), null)));
     }
 
     /** A change whose caller does not wait for it any more leaves its failure to the policy. */

@@ -16,6 +16,9 @@ public final class EvictionRetries {
     /** More remembered evictions of one cache than this become one clear. */
     static final int FAILED_MAX = 1_000;
 
+    /** The limit for a cache that must not be cleared. Its further changes are lost. */
+    private static final int FAILED_WITHOUT_CLEAR_MAX = 100_000;
+
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Set<Failed> affected = new LinkedHashSet<>();
@@ -35,6 +38,7 @@ public final class EvictionRetries {
         private final ResultStore store;
         private final Map<Scope, Eviction> evictions = new LinkedHashMap<>();
         private volatile boolean isEmpty = true;
+        private boolean hasOverflown;
 
         Failed(ResultStore store) {
             this.store = store;
@@ -46,21 +50,46 @@ public final class EvictionRetries {
 
         void add(Scope scope) {
             synchronized (EvictionRetries.this) {
-                boolean isCovered = (evictions.size() >= FAILED_MAX && !evictions.containsKey(scope))
-                        || evictions.containsKey(Scope.ALL);
-                if (isCovered) {
-                    // A clear does not replace the eviction of a tag, which concerns other caches, too.
-                    evictions.keySet().removeIf(Scope.One.class::isInstance);
-                    evictions.put(Scope.ALL, new Eviction(store, Scope.ALL, new Object()));
-                }
-                if (!isCovered || (scope instanceof Scope.Tagged && evictions.size() < FAILED_MAX)) {
-                    evictions.put(scope, new Eviction(store, scope, new Object()));
+                if (store.keepsEntries()) {
+                    addWithoutClear(scope);
+                } else {
+                    addOrClear(scope);
                 }
                 isEmpty = false;
                 affected.add(this);
                 if (!isRetrying) {
                     retryLater(store);
                 }
+            }
+        }
+
+        private void addOrClear(Scope scope) {
+            boolean isCovered = (evictions.size() >= FAILED_MAX && !evictions.containsKey(scope))
+                    || evictions.containsKey(Scope.ALL);
+            if (isCovered) {
+                // A clear does not replace the eviction of a tag, which concerns other caches, too.
+                evictions.keySet().removeIf(Scope.One.class::isInstance);
+                evictions.put(Scope.ALL, new Eviction(store, Scope.ALL, new Object()));
+            }
+            if (!isCovered || (scope instanceof Scope.Tagged && evictions.size() < FAILED_MAX)) {
+                evictions.put(scope, new Eviction(store, scope, new Object()));
+            }
+        }
+
+        private void addWithoutClear(Scope scope) {
+            if (evictions.size() < FAILED_WITHOUT_CLEAR_MAX
+                    || scope instanceof Scope.All
+                    || evictions.containsKey(scope)) {
+                evictions.put(scope, new Eviction(store, scope, new Object()));
+            } else if (!hasOverflown) {
+                hasOverflown = true;
+                System.getLogger(EvictionRetries.class.getName())
+                        .log(
+                                System.Logger.Level.ERROR,
+                                "cache '" + store.name() + "' can hold stale values: more than "
+                                        + FAILED_WITHOUT_CLEAR_MAX
+                                        + " keys have changed during an outage, and evictable=false forbids a clear."
+                                        + " Clear the cache yourself if its values can be loaded again");
             }
         }
 
@@ -135,6 +164,7 @@ public final class EvictionRetries {
             for (var cache : affected) {
                 cache.evictions.clear();
                 cache.isEmpty = true;
+                cache.hasOverflown = false;
             }
             affected.clear();
             due = List.of();

@@ -2,8 +2,10 @@ package io.concord.jcache.result;
 
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ChangeGroup;
+import io.concord.jcache.result.Change.AfterRollback;
 import io.concord.jcache.result.ResultStore.FillResult;
 import io.concord.jcache.result.ResultStore.Held;
 import io.concord.jcache.result.ResultStore.LoadOwner;
@@ -21,8 +23,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call's use of one cache. Its loads get the stamp of the oldest data that the call can have read, and its changes enter the
  * {@link ChangeSet} of its transaction. If a value may be old, it is evicted. {@link io.concord.jcache.api.CachedResults} has the contracts.
+ *
+ * @param hasDirectPuts whether the application makes the puts itself, and not through an annotation
  */
-public record ResultCall(ResultState cache, CallContext call) {
+public record ResultCall(ResultState cache, CallContext call, boolean hasDirectPuts) {
+    public ResultCall(ResultState cache, CallContext call) {
+        this(cache, call, false);
+    }
+
     /** Returns whether the call's transaction may know better than the cache, so that a read must use a slot. */
     public static boolean hasPrivateState(CallContext call) {
         var transaction = transactionOfRead(call);
@@ -92,7 +100,7 @@ public record ResultCall(ResultState cache, CallContext call) {
         long stamp = cache.has(Safeguard.STAMP_BEFORE_LOAD) ? aged(missStamp) : cache.store.stamp();
         boolean isChanged = ownState(slot).isChanged();
         if (!isChanged) {
-            removeAtRollback(transaction, slot);
+            removeAtRollback(transaction, slot.scope());
         }
         return cache.fill(slot.scope(), () -> {
             var tags = cache.policy.tags(slot.key(), value);
@@ -105,13 +113,21 @@ public record ResultCall(ResultState cache, CallContext call) {
                         if (filled.stored() || filled.existing() != null) {
                             forget.run();
                         }
-                        return filled;
+                        return droppedIfFailed(transaction, slot, filled);
                     });
         });
     }
 
+    /** A rollback on another thread invalidates no local load that is under way. */
+    private FillResult droppedIfFailed(@Nullable CacheTransaction transaction, Slot slot, FillResult filled) {
+        if (filled.stored() && hasFailed(transaction)) {
+            cache.store.dropLocally(slot.scope());
+        }
+        return filled;
+    }
+
     private static boolean hasFailed(@Nullable CacheTransaction transaction) {
-        return transaction != null && transaction.hasFailed();
+        return transaction != null && transaction.hasFailed() && !transaction.isReadOnly();
     }
 
     /** Uses the outermost transaction, which has the snapshot. Returns an action that drops the value. */
@@ -121,9 +137,9 @@ public record ResultCall(ResultState cache, CallContext call) {
         return owner.defers() ? ChangeSet.of(owner).keepPrivately(cache, slot, load) : () -> {};
     }
 
-    private void removeAtRollback(@Nullable CacheTransaction transaction, Slot slot) {
-        if (transaction != null && cache.has(Safeguard.REMOVE_AT_ROLLBACK)) {
-            ChangeSet.of(transaction).addFill(cache, slot.scope());
+    private void removeAtRollback(@Nullable CacheTransaction transaction, Scope entry) {
+        if (transaction != null && !transaction.isReadOnly() && cache.has(Safeguard.REMOVE_AT_ROLLBACK)) {
+            ChangeSet.of(transaction).addFill(cache, entry);
         }
     }
 
@@ -133,13 +149,14 @@ public record ResultCall(ResultState cache, CallContext call) {
         long stamp = aged(missStamp);
         // Before the commit, other instances would load the old row again.
         boolean waits = slot.mayBeLoad() && transaction != null && transaction.defers();
-        if (waits || ownState(slot).isChanged() || hasFailed(transaction)) {
+        if (waits || putsAtOnce() || ownState(slot).isChanged() || hasFailed(transaction)) {
             return put(slot, value, Set.of(), stamp);
         }
-        removeAtRollback(transaction, slot);
+        removeAtRollback(transaction, slot.scope());
         return cache.change(
                 slot.scope(),
                 () -> slot.fill(value, cache.policy.tags(slot.key(), value), stamp, true)
+                        .thenApply(filled -> droppedIfFailed(transaction, slot, filled))
                         .thenCompose(filled -> cache.discardUnless(filled.existing() == null, slot.scope())));
     }
 
@@ -154,6 +171,13 @@ public record ResultCall(ResultState cache, CallContext call) {
     /** Stores the value unless its key has changed after the stamp, and otherwise evicts the key. */
     public CompletionStage<?> put(Slot slot, Object value, Set<String> tags, long stamp) {
         var transaction = transactionOfChange();
+        if (putsAtOnce()) {
+            return cache.change(slot.scope(), () -> {
+                var all = allTags(slot, value, tags);
+                keepAfterEnd(transaction, slot, value, all);
+                return slot.put(value, all);
+            });
+        }
         if (hasFailed(transaction)) {
             return submit(Change.evicting(cache, slot.scope(), null), true);
         }
@@ -171,7 +195,50 @@ public record ResultCall(ResultState cache, CallContext call) {
         long since = stamp == Put.ANY_TIME
                 ? stamp
                 : Math.max(stamp, ChangeSet.stampOfOwnChange(transaction, cache, slot.scope()));
-        return submit(Change.putting(cache, slot.scope(), held, since), slot.isExact());
+        var put = Change.putting(cache, slot.scope(), held, since);
+        if (hasDirectPuts && transaction != null && transaction.isReadOnly()) {
+            put.afterRollback = AfterRollback.STORE;
+        }
+        return submit(put, slot.isExact());
+    }
+
+    /** Such a value, for example a count of failed logins, does not depend on the database. */
+    private boolean putsAtOnce() {
+        return hasDirectPuts && cache.store.keepsEntries();
+    }
+
+    /** Keeps the end of a transaction from removing a value that is stored now, because of an earlier load, eviction or clear. */
+    private void keepAfterEnd(@Nullable CacheTransaction transaction, Slot slot, Object value, Set<String> tags) {
+        if (transaction == null) {
+            return;
+        }
+        boolean isCleared = false;
+        for (var each = transaction; each != null; each = each.outer()) {
+            isCleared |= each.changes() instanceof ChangeSet set && set.withdraw(cache, slot);
+        }
+        if (isCleared) {
+            var again = Change.putting(cache, slot.scope(), slot.hold(value, tags), Put.ANY_TIME);
+            again.isSent = true;
+            again.isPrivate = transaction.defers();
+            again.afterRollback = AfterRollback.STORE;
+            record(transaction, again);
+        } else if (cache.store.isLocal()) {
+            transaction.atEnd(
+                    List.of(cache, slot.identity()),
+                    outcome -> outcome == Outcome.ROLLED_BACK
+                            ? Stages.DONE
+                            : cache.policy.atTransactionEnd(putAgain(slot, tags)));
+        }
+    }
+
+    /** Other instances can have loaded the old row before the commit. Uses the present value, which may be that of a later put. */
+    private CompletionStage<?> putAgain(Slot slot, Set<String> tags) {
+        return cache.read(slot, slot::read)
+                .thenCompose(read -> cache.change(slot.scope(), () -> {
+                    var present = read.value();
+                    return (present == null ? cache.store.discard(slot.scope()) : slot.put(present, tags))
+                            .thenApply(done -> true);
+                }));
     }
 
     private Set<String> allTags(Slot slot, Object value, Set<String> tags) {
@@ -181,7 +248,7 @@ public record ResultCall(ResultState cache, CallContext call) {
     }
 
     /** Runs a conditional write of the entry, once this instance's earlier changes are settled. A waiting change is sent first. */
-    public CompletionStage<FillResult> create(Slot slot, Supplier<CompletionStage<FillResult>> write) {
+    public CompletionStage<FillResult> create(Slot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
         var scope = slot.scope();
         var transaction = call.transaction();
         var own = ownState(slot);
@@ -193,10 +260,18 @@ public record ResultCall(ResultState cache, CallContext call) {
             repeat(scope);
             cache.change(scope, () -> cache.store.discard(scope));
         }
+        if (putsAtOnce()) {
+            return cache.afterEarlierChanges(scope, write).thenApply(filled -> {
+                if (filled.stored()) {
+                    keepAfterEnd(transaction, slot, value, allTags(slot, value, Set.of()));
+                }
+                return filled;
+            });
+        }
         return cache.afterEarlierChanges(scope, write)
                 .whenComplete((filled, failure) -> {
                     if (failure != null || filled.stored()) {
-                        removeAtRollback(transaction, slot);
+                        removeAtRollback(transaction, slot.scope());
                     }
                 })
                 .thenCompose(filled -> filled.stored() && hasFailed(transaction)
@@ -250,13 +325,25 @@ public record ResultCall(ResultState cache, CallContext call) {
         change.isPrivate = isFound && transaction != null && transaction.defers();
         if (transaction != null && change.isPrivate && cache.store.allowsDelay() && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
+            skipAfterRollback(change, change.value != null);
             record(transaction, change);
         } else {
+            skipAfterRollback(change, change.value == null);
+            if (change.value != null && cache.store.keepsEntries()) {
+                removeAtRollback(transaction, change.scope);
+            }
             change.isSent = true;
             record(transaction, change);
             Delivery.last(List.of(change), new Announcements());
         }
         return change.first;
+    }
+
+    /** A rollback has nothing to undo for a put that still waits, or for an eviction that is done. */
+    private void skipAfterRollback(Change change, boolean needsNoUndo) {
+        if (needsNoUndo && cache.store.keepsEntries()) {
+            change.afterRollback = AfterRollback.SKIP;
+        }
     }
 
     private void record(@Nullable CacheTransaction transaction, Change change) {

@@ -167,6 +167,12 @@ public final class ResultState {
         store.forget(scope);
     }
 
+    /** See {@link ResultStore#dropLocally}. */
+    void dropLocally(Scope scope) {
+        changeListener.accept(scope);
+        store.dropLocally(scope);
+    }
+
     /** Returns whether {@link ResultStore#relay} is current. */
     boolean isRouted() {
         var routed = store.whenRouted().toCompletableFuture();

@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The cluster and the clock, as {@link ResultState} sees them. No method blocks. */
 public interface ResultStore extends Relay.Store {
+    /** Returns the name of the cache, for messages. */
+    default String name() {
+        return "";
+    }
+
     /** Returns the stamp for a load that begins now; 0 if the cluster has no stamps. */
     long stamp();
 
@@ -51,6 +56,19 @@ public interface ResultStore extends Relay.Store {
     default boolean mayLoseEntries() {
         return true;
     }
+
+    /** Returns whether the cache has {@code evictable=false}, so that its entries may be the only copy of some data. */
+    default boolean keepsEntries() {
+        return false;
+    }
+
+    /** Returns whether the values stay in this instance now. */
+    default boolean isLocal() {
+        return false;
+    }
+
+    /** Drops the local values that have exactly this name, or all. No other instance learns of it. */
+    default void dropLocally(Scope scope) {}
 
     /** Returns whether the caller of a load may continue before its value is stored. */
     boolean fillsInBackground();

@@ -139,6 +139,11 @@ public final class SetupResolver {
         }
     }
 
+    /** Returns whether the application has set {@code evictable=false}. */
+    public synchronized boolean keepsEntries() {
+        return !current().eviction().evictable().or(ofFramework::evictable).orElse(true);
+    }
+
     private static Optional<Boolean> evictable(Eviction given) {
         boolean hasLimit = given.maxEntries().orElse(0L) > 0 || given.maxBytes().orElse(0L) > 0;
         return given.evictable().or(() -> hasLimit ? Optional.of(true) : Optional.empty());
@@ -166,10 +171,12 @@ public final class SetupResolver {
     }
 
     private void warnOfLocalLimit(CacheSetup setup) {
-        var reason =
-                "each instance keeps up to " + setup.localEntriesMax() + " local values; change that with max-entries";
+
         if (!setup.eviction().evictable().orElse(true)) {
-            ignored("evictable=false", reason);
+            warn(
+                    "cache '" + name + "' can lose entries despite evictable=false: each instance keeps up to "
+                            + setup.localEntriesMax()
+                            + " local values, and a put evicts its key in the other instances; set values=shared for this cache");
         }
     }
 

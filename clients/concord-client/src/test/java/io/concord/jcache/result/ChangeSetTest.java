@@ -162,6 +162,29 @@ class ChangeSetTest {
         assertThat(read.join().value()).isEqualTo("marked");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void many_failed_evictions_become_a_clear_unless_the_cache_keeps_its_entries(boolean keepsEntries) {
+        var cluster = new SimulatedCluster(1);
+        var link = cluster.new Link();
+        link.isSometimesFull = false;
+        link.keepsEntries = keepsEntries;
+        var state = stateOf(link);
+        int last = EvictionRetries.FAILED_MAX + 1;
+        link.slot(0).put("count", Set.of());
+        link.slot(last).put("stale", Set.of());
+
+        IntStream.rangeClosed(1, last)
+                .forEach(key -> state.evictLater(link.slot(key).scope()));
+        cluster.run();
+        var untouched = link.slot(0).read().toCompletableFuture();
+        var evicted = link.slot(last).read().toCompletableFuture();
+        cluster.run();
+
+        assertThat(untouched.join().value()).isEqualTo(keepsEntries ? "count" : null);
+        assertThat(evicted.join().value()).isNull();
+    }
+
     private static ResultState stateOf(SimulatedCluster.Link link) {
         return new ResultState(link, failure -> {}, new EvictionRetries());
     }

@@ -87,6 +87,7 @@ final class SimulatedCluster {
         int latencyMillis = 4;
 
         boolean isSometimesFull = true;
+        boolean keepsEntries;
 
         /** How many of the next batches a recall splits. */
         int splits;
@@ -147,6 +148,11 @@ final class SimulatedCluster {
         @Override
         public Object connection() {
             return this;
+        }
+
+        @Override
+        public boolean keepsEntries() {
+            return keepsEntries;
         }
 
         @Override
