@@ -83,6 +83,7 @@ final class CachedMethod {
     final List<Integer> keyArguments;
 
     final Collection<CacheOperation> operations;
+    final LoadCondition loadCondition;
 
     /** The method of the target class, whose parameters the key expressions name. */
     final Method specific;
@@ -99,6 +100,7 @@ final class CachedMethod {
         this.operations =
                 Objects.requireNonNullElse(all == null ? null : all.getCacheOperations(method, target), List.of());
         this.hasCachePut = operations.stream().anyMatch(CachePutOperation.class::isInstance);
+        this.loadCondition = new LoadCondition(this.specific, operations);
         this.onlyLoads = operations.stream().allMatch(CacheableOperation.class::isInstance);
         this.isSync = operations.stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
         this.isOfAsync = AnnotatedElementUtils.hasAnnotation(target, Async.class)

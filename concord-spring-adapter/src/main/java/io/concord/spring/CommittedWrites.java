@@ -36,7 +36,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
         if (delays()) {
             var put = writes.put(key, value, true);
             if (!put.isLoad()) {
-                expect(key);
+                expect(key, false);
             }
             boolean mustStay = put.call() == null && writes.cache().results.keepsEntries();
             afterCommit("a put", () -> put, mustStay ? () -> put : eviction(key));
@@ -49,7 +49,7 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     public void evict(Object key) {
         if (delays()) {
             var eviction = eviction(key);
-            expect(key);
+            expect(key, true);
             afterCommit("an eviction", eviction, eviction);
         } else {
             direct.evict(key);
@@ -65,15 +65,15 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     @Override
     public void clear() {
         if (delays()) {
-            expect(null);
+            expect(null, true);
             afterCommit("a clear", writes::clearing, writes::clearing);
         } else {
             direct.clear();
         }
     }
 
-    private void expect(@Nullable Object key) {
-        writes.cache().expectChange(Objects.requireNonNull(DatabaseWork.transaction()), key, true);
+    private void expect(@Nullable Object key, boolean isCertain) {
+        writes.cache().expectChange(Objects.requireNonNull(DatabaseWork.transaction()), key, isCertain);
     }
 
     private void afterCommit(String what, Supplier<Write> change, Supplier<Write> ifUnknown) {

@@ -26,7 +26,7 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
  *
  * @param caches their names; empty if any cache of the call may be meant
  * @param expression null for the default key
- * @param isConditional whether the change may not take place
+ * @param isConditional whether the values may stay: the eviction has a condition, or a put may have an equal value
  */
 record ForeseenChange(
         Set<String> caches, Keys keys, @Nullable Expression expression, boolean isConditional) {
@@ -64,10 +64,7 @@ record ForeseenChange(
 
     private static ForeseenChange of(CacheOperation operation, CacheAspectSupport spring) {
         var names = operation.getCacheNames();
-        boolean isConditional = !operation.getCondition().isEmpty()
-                || (operation instanceof CachePutOperation put
-                        && put.getUnless() != null
-                        && !put.getUnless().isEmpty());
+        boolean isConditional = !operation.getCondition().isEmpty() || operation instanceof CachePutOperation;
         if (operation instanceof CacheEvictOperation evict && evict.isCacheWide()) {
             return new ForeseenChange(names, Keys.ALL, null, isConditional);
         }

@@ -130,14 +130,16 @@ final class JtaTransactions implements Synchronization {
         Forecast.await(changes.announce());
     }
 
-    /** A rollback counts as unknown, because some of the work has already run for Spring's early commit. */
     @Override
     public void afterCompletion(int status) {
         ended = true;
         JOINED.remove(key);
-        changes.end(status == Status.STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN, CompletableFuture::join)
-                .toCompletableFuture()
-                .join();
+        var outcome = switch (status) {
+            case Status.STATUS_COMMITTED -> Outcome.COMMITTED;
+            case Status.STATUS_ROLLEDBACK -> Outcome.ROLLED_BACK;
+            default -> Outcome.UNKNOWN;
+        };
+        changes.end(outcome, CompletableFuture::join).toCompletableFuture().join();
         DataAge.noteEnd();
     }
 }

@@ -57,6 +57,7 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     private @Nullable List<Supplier<@Nullable MethodCache>> resolvedEarlier;
 
     private int puts;
+    private int missCount;
 
     /** Whether Spring's caches came from Concord's manager during this call. */
     private boolean hasAskedManager;
@@ -416,6 +417,7 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         if (misses == null) {
             misses = new ArrayList<>(1);
         }
+        missCount++;
         misses.add(new Miss(cache, key, snapshot, cache.results.stamp()));
         oldestData();
         missedNanos = System.nanoTime();
@@ -459,6 +461,12 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
             misses.forEach(miss -> miss.cache().results.countLoad(missedNanos));
             missedNanos = 0;
         }
+    }
+
+    /** Returns whether the put that belongs to a miss is certainly a load. */
+    final boolean isLoad(@Nullable Object value) {
+        return !method().hasCachePut
+                || (!method().mayHaveDecorator() && method().loadCondition.holds(missCount, getArguments(), value));
     }
 
     /** Returns the miss that a put may belong to, or null if the put is a change. */

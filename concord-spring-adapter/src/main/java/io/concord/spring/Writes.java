@@ -50,8 +50,8 @@ record Writes(
             return new Write(call, true, results -> CompletableFuture.completedFuture(false));
         }
         var stamp = directMisses.take(key);
-        var store = call == null ? direct(stamp, delayed) : ofMethod(call, miss);
-        var isLoad = call != null && miss != null && !call.method().hasCachePut;
+        var isLoad = call != null && miss != null && call.isLoad(value);
+        var store = call == null ? direct(stamp, delayed) : ofMethod(call, miss, isLoad);
         var raced = call != null && call.snapshots().isRaced();
         var returned = call == null || value == null ? value : call.snapshots().asReturned(value);
         Supplier<@Nullable Object> keys = miss != null && miss.key().equals(key)
@@ -71,14 +71,14 @@ record Writes(
         });
     }
 
-    private Store ofMethod(MethodCall call, MethodCall.@Nullable Miss miss) {
+    private Store ofMethod(MethodCall call, MethodCall.@Nullable Miss miss, boolean isLoad) {
         if (miss == null) {
             var age = call.ageOfPut();
             var since = age.isPresent() ? OptionalLong.of(cache.results.stampAt(age.getAsLong())) : age;
             return (results, key, value) ->
                     cache.tolerating(change(results, key, value, since), RuntimeException.class);
         }
-        if (call.method().hasCachePut) {
+        if (!isLoad) {
             return (results, key, value) ->
                     cache.tolerating(results.fillOrEvict(key, value, miss.stamp()), RuntimeException.class);
         }

@@ -161,7 +161,7 @@ public final class CacheTransaction {
         return open().outcome != Outcome.COMMITTED;
     }
 
-    /** Declares that the transaction sees only committed data. A rollback then keeps its loads and its direct puts. */
+    /** Declares that the transaction sees only committed data. A rollback then keeps its loads and its puts. */
     public void setReadOnly() {
         isReadOnly = true;
     }

@@ -109,10 +109,7 @@ final class ChangeMarks {
 
     Key takeName() {
         var name = freeNames.poll();
-        while (name == null || !LocalCache.causesNoCollision(name)) {
-            name = new Key(PREFIX + NUMBERS.incrementAndGet());
-        }
-        return name;
+        return name != null ? name : new Key(PREFIX + NUMBERS.incrementAndGet());
     }
 
     CompletionStage<?> set(Key name, List<String> marked) {

@@ -1,7 +1,9 @@
 package io.concord.jcache.local;
 
 import io.concord.core.operation.Invalidated.Slot;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,13 +15,9 @@ final class ChangedKeys {
     static final long ALL = Long.MAX_VALUE;
 
     private static final int BUCKETS = 2_048;
-    private static final Put NO_PUT = new Put(Slot.NO_DIGEST, 0, 0);
+    private static final int KEYS_PER_BUCKET = 16;
 
-    /** The newest invalidation of the fingerprints in each bucket. A collision only refuses a load that was right. */
-    private final Map<Integer, Long> byBucket = new ConcurrentHashMap<>();
-
-    /** The newest put with a digest in each bucket. */
-    private final Map<Integer, Put> puts = new ConcurrentHashMap<>();
+    private final Map<Integer, Bucket> buckets = new ConcurrentHashMap<>();
 
     /** Counts the open announcements of this instance for each key. */
     private final Map<Long, Integer> own = new ConcurrentHashMap<>();
@@ -30,17 +28,60 @@ final class ChangedKeys {
     /** Rises after each change of this object. */
     private final AtomicLong version = new AtomicLong();
 
-    /** @param stampOfOthers of the newest put in the bucket that has another digest. A digest includes the key */
-    private record Put(long digest, long stamp, long stampOfOthers) {
-        Put then(Put next) {
+    /**
+     * The last invalidation of one key.
+     *
+     * @param digest of the value, if the invalidation is a put
+     * @param stampOfOthers of the newest invalidation that has another digest
+     */
+    private record Last(int fingerprint, long digest, long stamp, long stampOfOthers) {
+        Last then(Last next) {
             return digest == next.digest
-                    ? new Put(digest, Math.max(stamp, next.stamp), stampOfOthers)
-                    : new Put(next.digest, next.stamp, Math.max(stamp, stampOfOthers));
+                    ? new Last(fingerprint, digest, Math.max(stamp, next.stamp), stampOfOthers)
+                    : new Last(fingerprint, next.digest, next.stamp, newest());
+        }
+
+        long newest() {
+            return Math.max(stamp, stampOfOthers);
         }
 
         long newestUnlike(long other) {
-            return other == digest ? stampOfOthers : Math.max(stamp, stampOfOthers);
+            return other != Slot.NO_DIGEST && other == digest ? stampOfOthers : newest();
         }
+    }
+
+    /**
+     * The keys that have changed last, oldest first. Together the buckets know about 20,000 keys.
+     *
+     * @param forgotten the newest stamp of the keys that had no room. It stands for every key that is not listed
+     */
+    private record Bucket(List<Last> keys, long forgotten) {
+        static final Bucket EMPTY = new Bucket(List.of(), 0);
+
+        Last last(int fingerprint) {
+            for (var key : keys) {
+                if (key.fingerprint == fingerprint) {
+                    return key;
+                }
+            }
+            return new Last(fingerprint, Slot.NO_DIGEST, forgotten, 0);
+        }
+
+        Bucket with(Last next) {
+            var kept = new ArrayList<>(keys);
+            kept.removeIf(key -> key.fingerprint == next.fingerprint);
+            long oldest = kept.size() < KEYS_PER_BUCKET ? 0 : kept.remove(0).newest();
+            kept.add(last(next.fingerprint).then(next));
+            return new Bucket(List.copyOf(kept), Math.max(forgotten, oldest));
+        }
+
+        boolean hasNoneAfter(long stamp) {
+            return forgotten <= stamp && keys.stream().allMatch(key -> key.newest() <= stamp);
+        }
+    }
+
+    private Last last(int fingerprint) {
+        return buckets.getOrDefault(bucket(fingerprint), Bucket.EMPTY).last(fingerprint);
     }
 
     static int bucket(int fingerprint) {
@@ -60,9 +101,7 @@ final class ChangedKeys {
     boolean isChangedSince(int fingerprint, long since, long digest) {
         return isAnnounced(foreign, fingerprint)
                 || isAnnounced(own.keySet(), fingerprint)
-                || byBucket.getOrDefault(bucket(fingerprint), 0L) > since
-                || (!puts.isEmpty()
-                        && puts.getOrDefault(bucket(fingerprint), NO_PUT).newestUnlike(digest) > since)
+                || last(fingerprint).newestUnlike(digest) > since
                 || all > since;
     }
 
@@ -70,25 +109,21 @@ final class ChangedKeys {
         return !keys.isEmpty() && (keys.contains(fingerprint) || keys.contains(ALL));
     }
 
-    /** Returns whether the last put that may concern this key had another digest. */
+    /** Returns whether the last invalidation of this key was a put with another digest. */
     boolean hasOtherPut(int fingerprint, long digest) {
-        var put = puts.get(bucket(fingerprint));
-        return put != null && put.digest() != digest;
+        long ofLast = last(fingerprint).digest();
+        return ofLast != Slot.NO_DIGEST && ofLast != digest;
     }
 
     void record(int fingerprint, long stamp, long digest) {
-        if (digest == Slot.NO_DIGEST) {
-            byBucket.merge(bucket(fingerprint), stamp, Math::max);
-        } else {
-            puts.merge(bucket(fingerprint), new Put(digest, stamp, 0), Put::then);
-        }
+        var next = new Last(fingerprint, digest, stamp, 0);
+        buckets.compute(bucket(fingerprint), (index, known) -> (known == null ? Bucket.EMPTY : known).with(next));
         version.incrementAndGet();
     }
 
     void recordAll(long stamp) {
         all = Math.max(all, stamp);
-        byBucket.values().removeIf(older -> older <= stamp);
-        puts.values().removeIf(older -> older.newestUnlike(Slot.NO_DIGEST) <= stamp);
+        buckets.values().removeIf(bucket -> bucket.hasNoneAfter(stamp));
         version.incrementAndGet();
     }
 

@@ -1,5 +1,6 @@
 package io.concord.jcache.local;
 
+import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.jcache.codec.ValueDigest;
@@ -46,20 +47,11 @@ final class DirectPuts {
                 .orElse(WATCHED_NANOS);
     }
 
-    static long digestOf(LocalKeys.Named key, LocalValue value) {
-        if (!key.isExact()) {
-            return Slot.NO_DIGEST;
-        }
-        var salt = new StringBuilder(key.name().text());
-        value.tags().forEach(tag -> salt.append(' ').append(tag.fingerprint()));
-        var digest = ValueDigest.ofAll(value.value());
-        return digest.obstacle().isPresent() ? Slot.NO_DIGEST : digest.with(salt.toString());
-    }
-
-    boolean isIntact(LocalKeys.Named key, LocalValue stored) {
-        boolean isIntact = digestOf(key, stored) == stored.digest();
+    /** Returns whether a stored value has the digest of a put now. The application may have changed the object. */
+    boolean matches(Key name, LocalValue stored, long digest) {
+        boolean isIntact = stored.digestFor(name) == digest;
         synchronized (this) {
-            var watched = byName.get(key.name().fingerprint());
+            var watched = byName.get(name.fingerprint());
             if (watched != null) {
                 watched.wasChanged = !isIntact;
             }

@@ -130,11 +130,6 @@ public final class LocalCache implements NearCacheStatistics {
         return false;
     }
 
-    /** Returns whether a change of this key refuses only the loads that every change refuses. */
-    public static boolean causesNoCollision(Key key) {
-        return ChangedKeys.bucket(key.fingerprint()) == ANY_KEY;
-    }
-
     void drop(int fingerprint) {
         values.invalidate(fingerprint, Long.MAX_VALUE);
     }

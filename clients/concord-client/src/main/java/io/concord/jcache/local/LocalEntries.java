@@ -181,8 +181,9 @@ public final class LocalEntries implements ResultStore {
     boolean keep(LocalKeys.Named key, LocalValue value, long stamp, boolean replacing) {
         long now = connection.nanoTime();
         var entry = entry(key.key(), value.value(), key.name(), fingerprints(key, value.tags()), stamp, now);
-        if (value.digest() != NO_DIGEST) {
-            entry.digested(value.digest(), () -> directPuts.isIntact(key, value));
+        if (key.isExact()) {
+            var name = key.name();
+            entry.digested(value.digest(), digest -> directPuts.matches(name, value, digest));
         }
         return key.isUnchanged() && store(entry.weighing(value.weight()), replacing, now);
     }

@@ -12,7 +12,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,10 +62,12 @@ final class LocalMap {
         private Object key;
         private long number;
         private long weight;
+
+        /** The digest of the put that has stored or first spared the entry. A load has none until then. */
         private long digest;
 
-        /** Tests whether the value still has its digest. The application may have changed the object. */
-        private BooleanSupplier isIntact = () -> true;
+        /** Tests whether the value has a digest now; null if the value cannot be compared. */
+        private @Nullable LongPredicate matches;
 
         /** Whether a put has spared this entry since that test. */
         private volatile boolean isSpared;
@@ -106,9 +108,19 @@ final class LocalMap {
             return this;
         }
 
-        void digested(long ownDigest, BooleanSupplier stillHasIt) {
+        void digested(long ownDigest, LongPredicate hasDigest) {
             digest = ownDigest;
-            isIntact = stillHasIt;
+            matches = hasDigest;
+        }
+
+        /** Leaves the comparison to the next read, because the writer waits for the invalidation. */
+        private boolean spare(long ofPut) {
+            if (matches == null || ofPut == Slot.NO_DIGEST || (digest != Slot.NO_DIGEST && digest != ofPut)) {
+                return false;
+            }
+            digest = ofPut;
+            isSpared = true;
+            return true;
         }
 
         long digest() {
@@ -184,7 +196,7 @@ final class LocalMap {
     }
 
     private boolean confirm(Entry spared) {
-        if (spared.isIntact.getAsBoolean()) {
+        if (spared.matches != null && spared.matches.test(spared.digest)) {
             spared.isSpared = false;
             return true;
         }
@@ -238,7 +250,7 @@ final class LocalMap {
         invalidate(fingerprint, stamp, Slot.NO_DIGEST);
     }
 
-    /** Like {@link #invalidate(int, long)}, but spares the entries with this digest. */
+    /** Like {@link #invalidate(int, long)}, but spares the entries whose values have this digest. */
     synchronized void invalidate(int fingerprint, long stamp, long digest) {
         dropOlder(byFingerprint.getOrDefault(fingerprint, Set.of()), stamp, digest);
     }
@@ -294,9 +306,9 @@ final class LocalMap {
         }
     }
 
-    /** Takes no lock, and counts no use. */
+    /** Counts no use. */
     Stream<Entry> live(long nowNanos) {
-        return byKey.values().stream().filter(entry -> entry.isLive(nowNanos));
+        return byKey.values().stream().filter(entry -> entry.isLive(nowNanos) && (!entry.isSpared || confirm(entry)));
     }
 
     /** Includes expired entries that have not been freed yet. */
@@ -315,9 +327,7 @@ final class LocalMap {
 
     private void dropOlder(Collection<Entry> entries, long stamp, long spared) {
         for (var entry : List.copyOf(entries)) {
-            if (entry.stamp < stamp && spared != Slot.NO_DIGEST && entry.digest == spared) {
-                entry.isSpared = true;
-            } else if (entry.stamp < stamp) {
+            if (entry.stamp < stamp && !entry.spare(spared)) {
                 drop(entry);
             }
         }

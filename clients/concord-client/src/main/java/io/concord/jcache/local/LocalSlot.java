@@ -114,10 +114,17 @@ public record LocalSlot(
         }
         var weighed = weighed(value, tags);
         if (!replacing) {
-            return CompletableFuture.completedFuture(new FillResult(entries.keep(named, weighed, stamp, false), null));
+            return CompletableFuture.completedFuture(new FillResult(keepLoaded(weighed, stamp), null));
         }
         var own = digested(weighed);
         return evict(own, stamp, new VersionStamps()).thenApply(evicted -> new FillResult(keep(own, evicted), null));
+    }
+
+    /** A put of an equal value has not outdated the load. Only that rare case pays for a digest. */
+    private boolean keepLoaded(LocalValue value, long stamp) {
+        return entries.keep(named, value, stamp, false)
+                || (entries.cache.changed.hasOtherPut(named.name().fingerprint(), NO_DIGEST)
+                        && entries.keep(named, digested(value), stamp, false));
     }
 
     private LocalValue weighed(Object value, Set<String> tags) {
@@ -127,7 +134,7 @@ public record LocalSlot(
     }
 
     private LocalValue digested(LocalValue value) {
-        return mayBeLoad ? value.withDigest(DirectPuts.digestOf(named, value)) : value;
+        return named.isExact() ? value.withDigest(value.digestFor(named.name())) : value;
     }
 
     /** Call it before a put that {@link #mayBeLoad}. */
@@ -163,8 +170,8 @@ public record LocalSlot(
             private volatile LocalValue sent = weighed;
 
             @Override
-            public boolean mayBeLoad() {
-                return mayBeLoad;
+            public boolean sparesEqualValues() {
+                return named.isExact();
             }
 
             @Override

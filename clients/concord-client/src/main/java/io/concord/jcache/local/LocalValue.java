@@ -1,7 +1,10 @@
 package io.concord.jcache.local;
 
+import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.Invalidated.Slot;
+import io.concord.jcache.api.DerivedValue;
+import io.concord.jcache.codec.ValueDigest;
 
 /**
  * A value on its way into a local cache.
@@ -10,6 +13,14 @@ import io.concord.core.operation.Invalidated.Slot;
  * @param digest see {@link Slot#digest}
  */
 record LocalValue(Object value, Tags tags, long weight, long digest) {
+    /** Computes the digest of the value as it is now, with its key and its tags. */
+    long digestFor(Key name) {
+        var salt = new StringBuilder(name.text());
+        tags.forEach(tag -> salt.append(' ').append(tag.fingerprint()));
+        var whole = ValueDigest.ofAll(DerivedValue.plain(value));
+        return whole.obstacle().isPresent() ? Slot.NO_DIGEST : whole.with(salt.toString());
+    }
+
     LocalValue withDigest(long own) {
         return new LocalValue(value, tags, weight, own);
     }

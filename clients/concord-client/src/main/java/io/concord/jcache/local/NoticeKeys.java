@@ -2,6 +2,7 @@ package io.concord.jcache.local;
 
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
+import io.concord.jcache.result.Relay;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -11,8 +12,6 @@ import java.util.Set;
 
 /** The keys of one notice, by their caches. Not thread-safe. */
 final class NoticeKeys {
-    /** For more keys of a cache, the other instances drop all. */
-    private static final int NAMES_MAX = 4_096;
 
     /** The digest of each name. An empty map stands for all keys. */
     private final Map<LocalCache, Map<Integer, Long>> byCache = new LinkedHashMap<>();
@@ -62,7 +61,7 @@ final class NoticeKeys {
     List<Notice.Part> parts() {
         var parts = new ArrayList<Notice.Part>(byCache.size());
         for (var cache : byCache.entrySet()) {
-            var names = cache.getValue().size() > NAMES_MAX ? Map.<Integer, Long>of() : cache.getValue();
+            var names = cache.getValue().size() > Relay.KEYS_MAX ? Map.<Integer, Long>of() : cache.getValue();
             parts.add(new Notice.Part(
                     cache.getKey().namespace(),
                     List.copyOf(names.keySet()),

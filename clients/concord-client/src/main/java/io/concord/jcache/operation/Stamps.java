@@ -16,7 +16,10 @@ public final class Stamps {
     /** Precedes all invalidations. The stamp 0 would mean a cluster without stamps. */
     private static final long OLDEST = 1;
 
-    private static final int HISTORY_MAX = 1_024;
+    private static final int HISTORY_MAX = 4_096;
+
+    /** An answer of {@link #at} can be too early by this fraction of its age. */
+    private static final int PRECISION = 32;
 
     /** The local caches of the manager. */
     public interface LocalValues {
@@ -50,14 +53,21 @@ public final class Stamps {
         return stamp;
     }
 
-    /** Forgets every other stamp when the history is full, so that older times have coarser answers. */
+    /** Thins out a full history. Older times get coarser answers, however many stamps follow them. */
     private synchronized void record(long stamp) {
         recorded = stamp;
-        history.put(System.nanoTime() - originNanos, stamp);
+        long now = System.nanoTime() - originNanos;
+        history.put(now, stamp);
         if (history.size() > HISTORY_MAX) {
             var times = List.copyOf(history.keySet());
-            for (int i = 1; i < times.size() - 1; i += 2) {
-                history.remove(times.get(i));
+            long kept = times.get(0);
+            for (int i = 1; i < times.size() - 1; i++) {
+                long next = times.get(i + 1);
+                if (next - kept <= (now - next) / PRECISION) {
+                    history.remove(times.get(i));
+                } else {
+                    kept = times.get(i);
+                }
             }
         }
     }

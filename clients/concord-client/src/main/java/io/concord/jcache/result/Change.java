@@ -31,6 +31,9 @@ public final class Change {
 
     volatile long stamp;
 
+    /** Whether the value only lets other instances keep an equal one, and is not stored. */
+    private volatile boolean isDiscarded;
+
     /** A stamp that includes this change, once it was sent. */
     volatile long stampAfter;
 
@@ -92,8 +95,19 @@ public final class Change {
         return Stages.all(changes, change -> change.first);
     }
 
+    /** Turns a put into an eviction. After a complete rollback, an equal value in another instance is still right. */
+    void discardValue(boolean isRolledBack) {
+        isDiscarded = isRolledBack && !isCertain();
+        value = isDiscarded ? value : null;
+    }
+
     /** Returns the change for a transaction that repeats it. A put may have stored its value by then. */
     Change forOuterTransaction() {
+        if (isDiscarded) {
+            var eviction = evicting(cache, scope, null);
+            eviction.isSent = true;
+            return eviction;
+        }
         afterRollback = afterRollback == AfterRollback.SKIP ? AfterRollback.EVICT : afterRollback;
         return this;
     }
@@ -117,7 +131,7 @@ public final class Change {
     /** Returns whether the other instances will lose their values, so that the announcement can take them now. */
     boolean isCertain() {
         var put = value;
-        return put == null || !put.mayBeLoad();
+        return put == null || !put.sparesEqualValues();
     }
 
     /** Completes with whether the application's removal has found an entry. */
@@ -158,7 +172,7 @@ public final class Change {
     /** Stores the value of a put. If the cache refuses it, the old one is gone all the same. */
     CompletionStage<?> store() {
         var put = value;
-        return put == null
+        return put == null || isDiscarded
                 ? Stages.DONE
                 : Stages.of(() -> put.store(stamp).thenApply(stored -> true)).exceptionallyCompose(failure -> {
                     if (Stages.isRetryable(failure)) {

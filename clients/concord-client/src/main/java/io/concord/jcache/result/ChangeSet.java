@@ -341,7 +341,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
             if (change.afterRollback == AfterRollback.SKIP && outcome == Outcome.ROLLED_BACK) {
                 remove(new Target(change.cache, change.scope));
             } else if (change.afterRollback != AfterRollback.STORE) {
-                change.value = null;
+                change.discardValue(outcome == Outcome.ROLLED_BACK);
             }
         }
         filledLocally.forEach(target -> target.cache().dropLocally(target.scope()));
@@ -369,7 +369,9 @@ public final class ChangeSet implements CacheTransaction.Changes {
 
     /** Makes a large set fit into one batch, by clearing the caches that may lose entries and have no puts. */
     private void shrink() {
-        if (changes.size() <= Batches.EVICTIONS_MAX) {
+        if (changes.size() <= Batches.EVICTIONS_MAX
+                || (changes.size() <= Relay.KEYS_MAX
+                        && changes.values().stream().allMatch(Change::isDirect))) {
             return;
         }
         var byCache = changes.values().stream()

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the evictions of a manager's direct caches as notices, which need no commit. No method blocks. */
 public interface Relay {
+    /** For more keys of a cache in one notice, the other instances drop all. */
+    int KEYS_MAX = 4_096;
+
     /** Tells the leader the changes that follow a commit, until {@link #atomically} ends the announcement. */
     Announcement announce(List<Expected> changes);
 

@@ -148,7 +148,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         var transaction = call.transaction();
         long stamp = aged(missStamp);
         // Before the commit, other instances would load the old row again.
-        boolean waits = slot.mayBeLoad() && transaction != null && transaction.defers();
+        boolean waits = hasDirectPuts && cache.store.isLocal() && transaction != null && transaction.defers();
         if (waits || putsAtOnce() || ownState(slot).isChanged() || hasFailed(transaction)) {
             return put(slot, value, Set.of(), stamp);
         }
@@ -196,7 +196,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
                 ? stamp
                 : Math.max(stamp, ChangeSet.stampOfOwnChange(transaction, cache, slot.scope()));
         var put = Change.putting(cache, slot.scope(), held, since);
-        if (hasDirectPuts && transaction != null && transaction.isReadOnly()) {
+        if (transaction != null && transaction.isReadOnly()) {
             put.afterRollback = AfterRollback.STORE;
         }
         return submit(put, slot.isExact());
@@ -341,7 +341,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
 
     /** A rollback has nothing to undo for a put that still waits, or for an eviction that is done. */
     private void skipAfterRollback(Change change, boolean needsNoUndo) {
-        if (needsNoUndo && cache.store.keepsEntries()) {
+        if (needsNoUndo && change.afterRollback == AfterRollback.EVICT && cache.store.keepsEntries()) {
             change.afterRollback = AfterRollback.SKIP;
         }
     }

@@ -117,11 +117,6 @@ public interface ResultStore extends Relay.Store {
             return true;
         }
 
-        /** Returns whether other instances keep a value that equals the one of a put. */
-        default boolean mayBeLoad() {
-            return false;
-        }
-
         /** Returns whether a read would find a local value. */
         default boolean isInMemory() {
             return false;
@@ -198,8 +193,8 @@ public interface ResultStore extends Relay.Store {
 
         long CHANGED = 0;
 
-        /** See {@link Slot#mayBeLoad}. */
-        default boolean mayBeLoad() {
+        /** Returns whether other instances may keep a value that equals this one. */
+        default boolean sparesEqualValues() {
             return false;
         }
 
