@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.it.transactions.Item;
+import io.concord.it.transactions.LoadCount;
 import io.concord.it.transactions.Report;
 import io.concord.it.transactions.ShopApplication;
 import io.concord.it.transactions.ShopApplication.CacheAdvice;
@@ -154,6 +155,17 @@ class TransactionHistoryIT {
 
         assertThat(report.count(Report.CHECKS)).isPositive();
         assertThat(report.errors()).hasSize(HAS_CACHE ? report.count(Report.CHECKS) : 0);
+    }
+
+    @Test
+    void three_instances_load_at_most_a_tenth_more_than_ideal_caches() throws IOException {
+        var report = Report.parse(jvms.get(0).execute(ShopApplication.COUNT_LOADS + " " + advice + " " + SEED));
+
+        int ideal = report.count(LoadCount.IDEAL_LOADS);
+        var summary = "%s, %s, -Drandom.seed=%d: %s".formatted(vendor, advice, SEED, report.counts());
+        System.out.println(summary);
+        assertThat(report.errors()).as(summary).isEmpty();
+        assertThat(report.count(Report.LOADS)).as(summary).isPositive().isLessThanOrEqualTo(ideal + ideal / 10);
     }
 
     private List<String> check() throws Exception {

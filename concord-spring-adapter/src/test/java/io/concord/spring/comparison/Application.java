@@ -64,9 +64,9 @@ final class Application implements AutoCloseable {
         return Executors.newSingleThreadExecutor(task -> new Thread(task, name));
     }
 
-    @Nullable Object invoke(int instance, Signature method, Object key, Callable<?> body) throws ReflectiveOperationException {
-        return bean.getMethod(method.toString(), Object.class, Callable.class)
-                .invoke(instances.get(instance % instances.size()).getBean("shop"), key, body);
+    @Nullable Object invoke(int instance, Program.Call call, Object key, Callable<?> body) throws ReflectiveOperationException {
+        return bean.getMethod(call.method().toString(), Object.class, Callable.class, boolean.class)
+                .invoke(instances.get(instance % instances.size()).getBean("shop"), key, body, call.refreshes());
     }
 
     @Override

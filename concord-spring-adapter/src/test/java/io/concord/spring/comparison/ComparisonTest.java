@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.concord.embedded.ConcordTest;
+import io.concord.spring.comparison.LoadJudge.Verdict;
+import io.concord.spring.comparison.Program.Shape;
 import io.concord.spring.comparison.Program.Transaction;
 import io.concord.spring.comparison.Run.Seen;
 import java.nio.file.Path;
@@ -20,12 +22,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.cache.caffeine.CaffeineCacheManager;
 
 /**
  * Compares Concord with no cache and with Caffeine. Each difference that this class accepts is a row of "Differences from Caffeine" in
- * {@code docs/reference/other-caches.md}.
+ * {@code docs/reference/other-caches.md}. A second judge counts the loads, because a cache that evicts everything has no wrong result either.
  */
 @ConcordTest
 @Tag("random")
@@ -46,14 +48,12 @@ class ComparisonTest {
     static void run_without_a_cache_and_with_caffeine(@TempDir Path folder) throws Exception {
         CAFFEINE_LOG.setLevel(Level.OFF);
         bean = Signature.compile(folder);
-        var manager = new CaffeineCacheManager();
-        manager.setCaffeine(Caffeine.newBuilder().executor(Runnable::run));
-        manager.setAsyncCacheMode(true);
+        var manager = IdealCaches.caffeine();
         var random = new Random(SEED);
         try (var uncached = new Application(bean, List.of());
                 var caffeine = new Application(bean, List.of(manager, manager))) {
             for (int i = 0; i < PROGRAMS; i++) {
-                var program = Program.of(random, 2 * i + 1);
+                var program = Program.of(random, 2 * i + 1, Shape.SHORT);
                 EXPECTED.add(new Expected(
                         i,
                         program,
@@ -98,6 +98,29 @@ class ComparisonTest {
         assertThat(differences.stream().limit(1))
                 .as("the first of %d differences with -Drandom.seed=%d", differences.size(), SEED)
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "UPDATES")
+    void three_instances_load_at_most_a_tenth_more_than_ideal_caches(Shape shape) throws Exception {
+        var random = new Random(SEED);
+        var verdicts = new ArrayList<Verdict>();
+
+        try (var judge = new LoadJudge(bean)) {
+            for (int i = 0; i < PROGRAMS; i++) {
+                verdicts.add(judge.run(Program.of(random, 2 * i + 1, shape)));
+            }
+        }
+
+        int loads = verdicts.stream().mapToInt(Verdict::loads).sum();
+        int ideal = verdicts.stream().mapToInt(Verdict::idealLoads).sum();
+        var summary = "%s with -Drandom.seed=%d: %d loads, ideally %d".formatted(shape, SEED, loads, ideal);
+        System.out.println(summary);
+        assertThat(loads).as(summary).isPositive().isLessThanOrEqualTo(ideal + ideal / 10);
+        assertThat(verdicts.stream().anyMatch(Verdict::hasEvicted))
+                .as("an eviction or a put was sent; %s", summary)
+                .isEqualTo(shape != Shape.ONLY_READS);
+        verdicts.forEach(verdict -> assertThat(verdict.results()).as(summary).isEqualTo(verdict.idealResults()));
     }
 
     private static @Nullable String difference(Mode mode, Expected expected, List<Seen> all, int index) {

@@ -3,9 +3,11 @@ package io.concord.spring.comparison;
 import io.concord.spring.comparison.Signature.Advice;
 import io.concord.spring.comparison.Signature.Returns;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A random series of requests that read and update two rows. Each update evicts or replaces its cached result. */
 record Program(Argument argument, boolean unusualValues, long firstRow, List<Request> requests) {
@@ -13,6 +15,7 @@ record Program(Argument argument, boolean unusualValues, long firstRow, List<Req
     enum Transaction {
         NONE,
         SPRING,
+        SPRING_READ_ONLY,
         CONTAINER,
         CONTAINER_AROUND_SPRING
     }
@@ -24,15 +27,40 @@ record Program(Argument argument, boolean unusualValues, long firstRow, List<Req
      * @param row the row that an update writes; the seed of its result
      * @param late whether a deferred result completes on another thread, after the method has returned
      * @param careless whether the method changes its argument, and the caller the result
+     * @param refreshes whether a read puts the unchanged row with {@code CachePut}
      */
-    record Call(Signature method, int id, int variant, long row, boolean late, boolean careless) {}
+    record Call(Signature method, int id, int variant, long row, boolean late, boolean careless, boolean refreshes) {}
+
+    /** The kinds of programs. All but the first are for counting loads, and have only keys and values that Concord can compare. */
+    enum Shape {
+        /** Every second request updates a row, and every second transaction is rolled back. */
+        SHORT,
+        /** Every fourth request updates a row. */
+        UPDATES,
+        /** Methods with {@code Cacheable} and {@code CachePut} read and refresh rows that never change. */
+        REFRESHES,
+        ONLY_READS;
+
+        /** With Caffeine, Spring fails if a {@code CompletionStage} has a hit and a put in one call. So that method has no ideal. */
+        boolean readsWith(Signature method) {
+            boolean hasIdeal =
+                    method.returns() != Returns.STAGE || method.caching() != Signature.Caching.READ_AND_REFRESH;
+            return (this == SHORT || hasIdeal)
+                    && (this != REFRESHES || method.caching().canRefresh());
+        }
+
+        boolean writes(int request) {
+            return this == SHORT ? request % 2 == 0 : this == UPDATES && request % 4 == 0;
+        }
+    }
 
     /** @param firstId keeps the keys of programs apart */
-    static Program of(Random random, int firstId) {
+    static Program of(Random random, int firstId, Shape shape) {
+        boolean isShort = shape == Shape.SHORT;
         var read = pick(
                 random,
                 Signature.ALL.stream()
-                        .filter(method -> method.caching().reads())
+                        .filter(method -> method.caching().reads() && shape.readsWith(method))
                         .toList());
         var updates =
                 Signature.ALL.stream().filter(method -> updates(method, read)).toList();
@@ -42,22 +70,34 @@ record Program(Argument argument, boolean unusualValues, long firstRow, List<Req
                 random.nextInt(2),
                 random.nextLong(),
                 random.nextBoolean(),
-                random.nextInt(4) == 0);
+                random.nextInt(4) == 0,
+                shape != Shape.ONLY_READS && method.caching().canRefresh() && random.nextInt(4) == 0);
         var requests = new ArrayList<Request>();
-        for (int i = 0; i < 5; i++) {
+        for (int i = 1; i <= (isShort ? 5 : 16); i++) {
             var calls = new ArrayList<Call>();
-            if (i % 2 == 1) {
+            boolean writes = shape.writes(i);
+            if (writes) {
                 calls.add(call.apply(pick(random, updates)));
             }
             for (int reads = random.nextInt(3) + (calls.isEmpty() ? 2 : 0); reads > 0; reads--) {
                 calls.add(call.apply(read));
             }
-            var transaction = i % 2 == 1 || random.nextInt(4) == 0
-                    ? pick(random, List.of(Transaction.values()))
-                    : Transaction.NONE;
-            requests.add(new Request(random.nextInt(2), transaction, random.nextBoolean(), calls, call.apply(read)));
+            var transaction = transaction(random, writes || random.nextInt(isShort ? 4 : 8) == 0);
+            boolean commits = random.nextInt(isShort || transaction == Transaction.SPRING_READ_ONLY ? 2 : 10) != 0;
+            requests.add(new Request(random.nextInt(isShort ? 2 : 3), transaction, commits, calls, call.apply(read)));
         }
-        return new Program(pick(random, List.of(Argument.values())), random.nextBoolean(), random.nextLong(), requests);
+        var arguments = Stream.of(Argument.values())
+                .filter(argument -> isShort || !argument.isUnusual())
+                .toList();
+        boolean unusualValues = (isShort || !read.caching().canRefresh()) && random.nextBoolean();
+        return new Program(pick(random, arguments), unusualValues, random.nextLong(), requests);
+    }
+
+    private static Transaction transaction(Random random, boolean mayWrite) {
+        if (mayWrite) {
+            return pick(random, List.copyOf(EnumSet.complementOf(EnumSet.of(Transaction.SPRING_READ_ONLY))));
+        }
+        return random.nextBoolean() ? Transaction.SPRING_READ_ONLY : Transaction.NONE;
     }
 
     private static boolean updates(Signature method, Signature read) {

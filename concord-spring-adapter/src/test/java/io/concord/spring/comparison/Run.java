@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,6 +28,9 @@ import reactor.core.publisher.Mono;
 /** Runs a program in one application, on a database of its own, and notes what each caller sees. */
 final class Run {
     static final String HIT = "did not run";
+
+    /** A row with a lower fate gives an exception or null. */
+    private static final int FIRST_VALUE = 5;
 
     /**
      * @param result the description of the value or exception
@@ -58,6 +62,7 @@ final class Run {
     private final Container container;
     private final Program program;
     private final boolean sharesValues;
+    private final AtomicInteger loads = new AtomicInteger();
 
     /** @param sharesValues whether callers must leave results unchanged */
     Run(Application application, Program program, boolean sharesValues) {
@@ -68,16 +73,35 @@ final class Run {
     }
 
     CompletableFuture<List<Seen>> start() {
-        return CompletableFuture.runAsync(() -> program.requests().forEach(this::serve), application.caller)
-                .thenApply(done -> seen);
+        return start(ofRequest -> {});
+    }
+
+    /** @param afterRequest gets the calls of each request when it has ended */
+    CompletableFuture<List<Seen>> start(Consumer<List<Seen>> afterRequest) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    for (var request : program.requests()) {
+                        int before = seen.size();
+                        serve(request);
+                        afterRequest.accept(seen.subList(before, seen.size()));
+                    }
+                    return seen;
+                },
+                application.caller);
+    }
+
+    /** Returns how many reads have run their method for a result that every kind of method caches. */
+    int loads() {
+        return loads.get();
     }
 
     private void serve(Request request) {
         var spring = new TransactionTemplate(application.transactions);
+        spring.setReadOnly(request.transaction() == Transaction.SPRING_READ_ONLY);
         Consumer<Call> noting = call -> seen.add(call(request, request.instance(), call));
         switch (request.transaction()) {
             case NONE -> request.calls().forEach(noting);
-            case SPRING ->
+            case SPRING, SPRING_READ_ONLY ->
                 spring.executeWithoutResult(status -> {
                     request.calls().forEach(noting);
                     if (!mayCommit(request)) {
@@ -119,11 +143,12 @@ final class Run {
         String result;
         boolean thrown = true;
         try {
-            var answer = application.invoke(instance, call.method(), key, () -> {
+            var answer = application.invoke(instance, call, key, () -> {
                 thread.set(Thread.currentThread().getName() + (inTransaction() ? " in a transaction" : ""));
                 if (call.careless() && !sharesValues && call.method().caching().reads()) {
                     Graphs.spoil(key);
                 }
+                countLoad(request, call);
                 return body(call, returned);
             });
             thrown = false;
@@ -140,9 +165,26 @@ final class Run {
         } catch (ReflectiveOperationException | InterruptedException | TimeoutException e) {
             throw new AssertionError(call + " of " + request, e);
         }
-        boolean rollbackOnly =
-                request.transaction() != Transaction.SPRING && inTransaction() && container.getRollbackOnly();
+        boolean rollbackOnly = request.transaction().compareTo(Transaction.CONTAINER) >= 0
+                && inTransaction()
+                && container.getRollbackOnly();
         return new Seen(request, call, result, thrown, String.valueOf(thread.get()), rollbackOnly);
+    }
+
+    /** Leaves out the read of a row that another instance is just updating: it may come before or after the eviction. */
+    private void countLoad(Request request, Call call) {
+        var first = request.calls().get(0);
+        var caching = first.method().caching();
+        boolean races = call == request.meanwhile()
+                && !caching.reads()
+                && (call.id() == first.id() || caching == Signature.Caching.CLEAR);
+        if (call.method().caching().reads() && !call.refreshes() && !races && fate(select(call.id())) >= FIRST_VALUE) {
+            loads.incrementAndGet();
+        }
+    }
+
+    private static int fate(long row) {
+        return Math.floorMod(row, 20);
     }
 
     private static CompletableFuture<?> subscribe(@Nullable Object answer) {
@@ -161,13 +203,14 @@ final class Run {
     private @Nullable Object body(Call call, CompletableFuture<?> returned) throws IOException {
         boolean reads = call.method().caching().reads();
         long row = reads ? select(call.id()) : call.row();
-        int fate = Math.floorMod(row, 20);
+        int fate = fate(row);
         if (fate == 0) {
             throw new IOException("row " + row);
         }
         if (fate == 1) {
             throw new IllegalStateException("row " + row);
         }
+
         if (!reads && fate != 2) {
             update(call.id(), row);
         }
@@ -175,7 +218,7 @@ final class Run {
             if (fate == 2) {
                 throw new IllegalArgumentException("row " + row);
             }
-            return fate < 5 ? Optional.empty() : Optional.of(Graphs.of(row, program.unusualValues()));
+            return fate < FIRST_VALUE ? Optional.empty() : Optional.of(Graphs.of(row, program.unusualValues()));
         };
         Supplier<CompletableFuture<Object>> future = () -> (call.late()
                         ? returned.thenApplyAsync(done -> value.get(), application.driver)

@@ -42,6 +42,8 @@ record Signature(Returns returns, Caching caching, Advice advice) {
         READ_SYNC("@Cacheable(ONE, sync = true)"),
         READ_TWO("@Cacheable(BOTH)"),
         READ_UNLESS("@Cacheable(ONE, unless = \"#result == null\")"),
+        READ_OR_REFRESH("@Cacheable(ONE, condition = \"!#p2\") @CachePut(ONE, condition = \"#p2\")"),
+        READ_AND_REFRESH("@Cacheable(ONE, unless = \"#result == 'none'\") @CachePut(ONE, condition = \"#p2\")"),
         PUT("@CachePut(BOTH)"),
         EVICT("@CacheEvict(BOTH)"),
         EVICT_BEFORE("@CacheEvict(BOTH, beforeInvocation = true)"),
@@ -53,6 +55,10 @@ record Signature(Returns returns, Caching caching, Advice advice) {
         Caching(String source) {
             this.source = source.replace("ONE", "cacheNames = \"prices\", key = \"#p0\"")
                     .replace("BOTH", "cacheNames = {\"prices\", \"pages\"}, key = \"#p0\"");
+        }
+
+        boolean canRefresh() {
+            return this == READ_OR_REFRESH || this == READ_AND_REFRESH;
         }
 
         boolean reads() {
@@ -90,7 +96,7 @@ record Signature(Returns returns, Caching caching, Advice advice) {
     }
 
     private String source() {
-        return "%s %s public %s %s(Object key, java.util.concurrent.Callable<?> body) throws Exception { return (%3$s) body.call(); }%n"
+        return "%s %s public %s %s(Object key, java.util.concurrent.Callable<?> body, boolean refreshes) throws Exception { return (%3$s) body.call(); }%n"
                 .formatted(caching.source, advice.source, returns.source, this);
     }
 

@@ -7,6 +7,7 @@ import io.concord.it.transactions.Table.Access;
 import io.concord.it.versions.Loops;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -36,6 +37,12 @@ class CachedReads {
     @Cacheable(cacheNames = PRICES, key = "#id")
     public long priceInTransaction(int id, Access access) {
         return load(id, PRICES, () -> table.read(id, access));
+    }
+
+    @Cacheable(cacheNames = PRICES, key = "#id", condition = "!#refresh")
+    @CachePut(cacheNames = PRICES, key = "#id", condition = "#refresh")
+    public long priceOrRefresh(int id, Access access, boolean refresh) {
+        return refresh ? table.read(id, access) : load(id, PRICES, () -> table.read(id, access));
     }
 
     @Cacheable(cacheNames = PAGES, key = "#id")

@@ -20,6 +20,7 @@ final class Recorder {
     }
 
     void loads(int id, String cache) {
+        add(Report.LOADS, 1);
         add(Report.hits(Item.of(id).place(cache)), -1);
     }
 

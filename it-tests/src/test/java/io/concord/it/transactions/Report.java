@@ -11,6 +11,7 @@ public record Report(List<String> errors, Map<String, Integer> counts) {
     public static final Report EMPTY = new Report(List.of(), Map.of());
     public static final String COMMITS = "commits";
     public static final String ROLLBACKS = "rollbacks";
+    public static final String LOADS = "loads";
     public static final String CHECKS = "checks";
     static final String CONFLICTS = "conflicts";
 

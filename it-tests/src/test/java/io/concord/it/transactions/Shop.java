@@ -27,6 +27,7 @@ record Shop(
         PRICE,
         PRICE_ONCE,
         PRICE_IN_TRANSACTION,
+        PRICE_WITH_CONDITIONS,
         PAGE,
         PAGE_ONCE;
 
@@ -47,6 +48,7 @@ record Shop(
             case PRICE -> reads.price(item.id, access);
             case PRICE_ONCE -> reads.priceOnce(item.id, access);
             case PRICE_IN_TRANSACTION -> reads.priceInTransaction(item.id, access);
+            case PRICE_WITH_CONDITIONS -> reads.priceOrRefresh(item.id, access, false);
             case PAGE -> reads.page(item.id, () -> call(Read.PRICE, item, access));
             case PAGE_ONCE -> reads.pageOnce(item.id, () -> call(Read.PRICE_ONCE, item, access));
         };

@@ -23,6 +23,9 @@ public final class ShopApplication {
     /** The command that clears all caches. */
     public static final String CLEAR = "clear";
 
+    /** The command that runs a {@link LoadCount}. The advice and a seed follow it. */
+    public static final String COUNT_LOADS = "count-loads";
+
     private static final int ITEMS_EACH_ROUND = 2;
     private static final int WRITERS = 2;
     private static final int WRITES_EACH_THREAD = 2;
@@ -52,16 +55,22 @@ public final class ShopApplication {
         HIBERNATE_LOG.setLevel(Level.SEVERE);
         System.setProperty(ShopConfiguration.URL, arguments[0]);
         System.setProperty("concord.client.timeout-millis", "60000");
-        try (var context = new AnnotationConfigApplicationContext()) {
-            context.register(ShopConfiguration.class);
-            switch (CacheAdvice.valueOf(arguments[1])) {
-                case OUTSIDE -> context.register(ShopCaching.Outside.class);
-                case INSIDE -> context.register(ShopCaching.Inside.class);
-                case NONE -> {}
-            }
-            context.refresh();
+        System.setProperty("concord.client.caches.local-*.contents", "private");
+        try (var context = start(CacheAdvice.valueOf(arguments[1]))) {
             OtherJvm.answer(new ShopApplication(context)::execute);
         }
+    }
+
+    static AnnotationConfigApplicationContext start(CacheAdvice advice) {
+        var context = new AnnotationConfigApplicationContext();
+        context.register(ShopConfiguration.class);
+        switch (advice) {
+            case OUTSIDE -> context.register(ShopCaching.Outside.class);
+            case INSIDE -> context.register(ShopCaching.Inside.class);
+            case NONE -> {}
+        }
+        context.refresh();
+        return context;
     }
 
     /** Returns the command that runs a few requests on each thread. JVMs with the same seed compete for the same items. */
@@ -73,6 +82,10 @@ public final class ShopApplication {
         var words = command.split(" ", -1);
         switch (words[0]) {
             case CHECK -> shop.check();
+            case COUNT_LOADS -> {
+                return LoadCount.run(CacheAdvice.valueOf(words[1]), Long.parseLong(words[2]))
+                        .line();
+            }
             case CLEAR ->
                 beans.getBeanProvider(ConcordCacheManager.class)
                         .ifAvailable(manager -> manager.getConcordCaches().forEach(Cache::invalidate));

@@ -3,6 +3,7 @@ package io.concord.it.transactions;
 import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -33,7 +34,12 @@ final class ShopCaching {
         ConcordCacheManager cacheManager() {
             var builder = ConcordCacheManager.builder();
             for (var cache : List.of(Item.PRICES, Item.PAGES)) {
-                builder.withCache(name(Item.LOCAL_VALUES, cache), CacheSettings.DEFAULTS.withValues(Values.LOCAL));
+                builder.withCache(
+                        name(Item.LOCAL_VALUES, cache),
+                        CacheSettings.DEFAULTS
+                                .withValues(Values.LOCAL)
+                                .withTimeToLive(Duration.ofHours(1))
+                                .withMaxEntries(10_000));
                 builder.withCache(name(Item.SHARED_VALUES, cache), CacheSettings.DEFAULTS.withValues(Values.SHARED));
             }
             return builder.disableCreateOnMissingCache().build();

@@ -1,5 +1,5 @@
 /**
- * A Spring application with cached methods and random transactions, on JDBC and JPA. It uses only API of the release 9c29bd2f, so it
+ * A Spring application with cached methods and random transactions, on JDBC and JPA. It uses only API of the release 7ade5f2c, so it
  * also runs with that client.
  */
 @NullMarked

@@ -1,0 +1,82 @@
+package io.concord.spring.comparison;
+
+import io.concord.jcache.api.LocalState;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.spring.CacheSettings;
+import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.comparison.Run.Seen;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+
+/** Runs programs in three instances with the recommended settings, and in three with {@link IdealCaches}. */
+final class LoadJudge implements AutoCloseable {
+    private static final int INSTANCES = 3;
+
+    private final IdealCaches idealCaches = new IdealCaches(INSTANCES);
+    private final Application ideal;
+    private final Application concord;
+    private final List<LocalState> caches;
+
+    /** @param hasEvicted whether an eviction or a put has reached any instance of Concord */
+    record Verdict(int loads, int idealLoads, boolean hasEvicted, List<String> results, List<String> idealResults) {}
+
+    LoadJudge(Class<?> bean) {
+        var managers = Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList();
+        ideal = new Application(bean, idealCaches.managers());
+        concord = new Application(bean, managers);
+        caches = managers.stream()
+                .flatMap(manager -> Stream.of(opened(manager, "prices"), opened(manager, "pages")))
+                .toList();
+    }
+
+    private static ConcordCacheManager recommended() {
+        var client = new Properties();
+        client.setProperty("concord.client.timeout-millis", "30000");
+        client.setProperty("concord.client.values", "local");
+        client.setProperty("concord.client.on-unavailable", "miss");
+        client.setProperty("concord.client.contents", "private");
+        return ConcordCacheManager.builder(null, client)
+                .cacheDefaults(CacheSettings.DEFAULTS
+                        .withTimeToLive(Duration.ofHours(1))
+                        .withMaxEntries(10_000))
+                .enableStatistics()
+                .build();
+    }
+
+    private static LocalState opened(ConcordCacheManager manager, String name) {
+        ResultPolicy onlyLooks = failure -> {};
+        var results = Objects.requireNonNull(manager.getConcordCache(name))
+                .getNativeCache()
+                .results(onlyLooks);
+        results.whenReady().toCompletableFuture().join();
+        return results.localState().orElseThrow();
+    }
+
+    Verdict run(Program program) throws InterruptedException, ExecutionException {
+        var best = new Run(ideal, program, true);
+        var ofIdeal = best.start(calls -> idealCaches.follow(program.argument(), calls))
+                .get();
+        var before = versions();
+        var actual = new Run(concord, program, true);
+        var seen = actual.start().get();
+        return new Verdict(actual.loads(), best.loads(), !versions().equals(before), results(seen), results(ofIdeal));
+    }
+
+    private static List<String> results(List<Seen> calls) {
+        return calls.stream().map(Seen::result).toList();
+    }
+
+    private List<Long> versions() {
+        return caches.stream().map(LocalState::version).toList();
+    }
+
+    @Override
+    public void close() {
+        concord.close();
+        ideal.close();
+    }
+}
