@@ -157,6 +157,8 @@
     <!-- The last line for Java 17. -->
     <jooq.version>3.19.40</jooq.version>
     <hikari.version>7.0.2</hikari.version>
+    <druid.version>1.2.27</druid.version>
+    <c3p0.version>0.12.0</c3p0.version>
     <felix-framework.version>7.0.5</felix-framework.version>
     <spifly.version>1.3.7</spifly.version>
 

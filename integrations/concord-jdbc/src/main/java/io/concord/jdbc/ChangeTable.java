@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Reads the rows that the triggers write. Every instance evicts their tables, and then deletes exactly those rows. So a row that is gone
@@ -25,8 +26,9 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
         String owner = null;
         try (var statement = connection.createStatement()) {
             statement.setQueryTimeout(Dialect.QUERY_SECONDS_MAX);
-            try (var rows = statement.executeQuery(
-                    "select id, table_name, operation from " + name + " order by id limit " + ROWS_MAX)) {
+            try (var transaction = new Transaction(connection, catalog.dialect);
+                    var rows = statement.executeQuery(
+                            "select id, table_name, operation from " + name + " order by id limit " + ROWS_MAX)) {
                 while (rows.next()) {
                     if (rows.getLong(1) == OWNER) {
                         owner = rows.getString(2);
@@ -35,6 +37,7 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
                         tables.addAll(catalog.changedBy(rows.getString(2), Operation.STORED.get(rows.getInt(3))));
                     }
                 }
+                transaction.commit();
             }
             if (owner == null) {
                 claim(connection);
@@ -44,7 +47,10 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
             if (!ids.isEmpty()) {
                 changes.evict(tables);
                 var rows = catalog.dialect.isMysql() ? "c from " + name + " c force index (primary)" : "from " + name;
-                statement.executeUpdate("delete " + rows + " where id in (" + String.join(",", ids) + ")");
+                try (var transaction = new Transaction(connection, catalog.dialect)) {
+                    statement.executeUpdate("delete " + rows + " where id in (" + String.join(",", ids) + ")");
+                    transaction.commit();
+                }
             }
         }
         return ids.size() < ROWS_MAX - 1;
@@ -52,14 +58,18 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
 
     /** An earlier owner may have deleted rows, so every table counts as changed. */
     private void claim(Connection connection) throws SQLException {
-        var rows = name + " (id, table_name, operation) values (default, ?, 0), (" + OWNER + ", ?, 0)";
-        try (var claim = connection.prepareStatement(
-                catalog.dialect.isMysql()
-                        ? "insert ignore into " + rows
-                        : "insert into " + rows + " on conflict do nothing")) {
+        // A generated id would become the session's last id. The triggers use no negative ids.
+        long id = ThreadLocalRandom.current().nextLong(-Long.MAX_VALUE, OWNER);
+        var rows = name + " (id, table_name, operation) values (" + id + ", ?, 0), (" + OWNER + ", ?, 0)";
+        try (var transaction = new Transaction(connection, catalog.dialect);
+                var claim = connection.prepareStatement(
+                        catalog.dialect.isMysql()
+                                ? "insert ignore into " + rows
+                                : "insert into " + rows + " on conflict do nothing")) {
             claim.setString(1, Effect.EVERY_TABLE);
             claim.setString(2, changes.identity());
             claim.executeUpdate();
+            transaction.commit();
         }
     }
 

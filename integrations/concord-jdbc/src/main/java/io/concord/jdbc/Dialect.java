@@ -88,10 +88,13 @@ enum Dialect {
                 "MySQL hides its triggers from this user", "Grant it the privilege TRIGGER on the database");
     }
 
-    private static Set<Fact> read(Connection connection, String file) throws SQLException {
+    private Set<Fact> read(Connection connection, String file) throws SQLException {
         var facts = new HashSet<Fact>();
         try (var statement = connection.createStatement()) {
-            statement.setQueryTimeout(QUERY_SECONDS_MAX);
+            // H2 would keep the timeout for the connection.
+            if (this != H2) {
+                statement.setQueryTimeout(QUERY_SECONDS_MAX);
+            }
             for (var query : text(file).split(";", -1)) {
                 if (!query.isBlank()) {
                     try (var rows = statement.executeQuery(query.strip())) {
@@ -102,8 +105,6 @@ enum Dialect {
                     }
                 }
             }
-            // H2 keeps the timeout for the connection.
-            statement.setQueryTimeout(0);
         }
         return facts;
     }

@@ -23,6 +23,8 @@ record Fact(Kind kind, String schema, String name, String detail) {
         TRIGGER,
         /** One of Concord's triggers on this table. The detail begins with its name and a space. */
         REPORTER,
+        /** Concord's trigger function in its first released form, which changes {@code lastval()}. */
+        OUTDATED_FUNCTION,
         READING_FUNCTION,
         WRITING_FUNCTION,
         /** The schema for new tables. The name is the user. */

@@ -6,14 +6,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.util.ClassUtils;
 
 /** Starts to follow the database once the context has its beans, and refuses the combinations in which results could get old. */
-final class FollowerLifeCycle implements SmartInitializingSingleton, DisposableBean {
+final class FollowerLifeCycle implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
     private final Follower follower;
     private final ListableBeanFactory beans;
     private final ConcordDatabaseProperties settings;
     private @Nullable Watcher watcher;
+    private @Nullable Connections connections;
 
     FollowerLifeCycle(Follower follower, ListableBeanFactory beans, ConcordDatabaseProperties settings) {
         this.follower = follower;
@@ -42,6 +45,11 @@ final class FollowerLifeCycle implements SmartInitializingSingleton, DisposableB
                             + Arrays.toString(beans.getBeanNamesForType(DataSource.class)),
                     "Mark the one with the followed tables as @Primary");
         }
+        if (Pool.innermost(source) instanceof SingleConnectionDataSource) {
+            throw new CannotFollowException(
+                    "a SingleConnectionDataSource would run Concord's statements in the application's transactions",
+                    "Use a pool, which may have one connection");
+        }
         if (has("jakarta.transaction.TransactionManager")
                 && hasBean("org.springframework.transaction.jta.JtaTransactionManager")) {
             throw new CannotFollowException(
@@ -50,7 +58,8 @@ final class FollowerLifeCycle implements SmartInitializingSingleton, DisposableB
         }
         var ofJpa = ofJpa();
         follower.sessions = has("org.mybatis.spring.SqlSessionHolder") ? MyBatisSessions.of(beans, ofJpa) : ofJpa;
-        watcher = new Watcher(follower.database, follower.lists, source, settings);
+        connections = new Connections(source);
+        watcher = new Watcher(follower.database, follower.lists, connections, settings);
         watcher.start();
     }
 
@@ -64,6 +73,32 @@ final class FollowerLifeCycle implements SmartInitializingSingleton, DisposableB
                     "Use Hibernate with spring-orm, or evict with @CacheEvict");
         }
         return HibernateSessions.of(beans, follower);
+    }
+
+    @Override
+    public void start() {
+        if (connections != null) {
+            connections.resume();
+        }
+    }
+
+    /** An open socket would prevent a checkpoint. */
+    @Override
+    public void stop() {
+        if (connections != null) {
+            connections.stop();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return connections != null && !connections.isStopped();
+    }
+
+    /** Stops after the web server and the listeners, and before Spring Boot suspends the pool in phase 0. */
+    @Override
+    public int getPhase() {
+        return 1;
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -42,17 +43,20 @@ final class ObservedDataSources implements BeanPostProcessor, BeanClassLoaderAwa
     /** @throws CannotFollowException if the application's connections of this source are not observed */
     static Connection unobserved(DataSource source) throws SQLException {
         BYPASSED.set(false);
+        Connection connection = null;
         try {
-            var connection = source.getConnection();
+            connection = source.getConnection();
             // A lazy connection borrows its target only now.
             connection.getMetaData();
             if (!Boolean.TRUE.equals(BYPASSED.get())) {
-                connection.close();
                 throw new CannotFollowException(
                         "its DataSource was created before Concord could wrap it",
                         "Declare it in this context, and let no BeanPostProcessor depend on it");
             }
             return connection;
+        } catch (SQLException | RuntimeException e) {
+            JdbcUtils.closeConnection(connection);
+            throw e;
         } finally {
             BYPASSED.remove();
         }

@@ -4,14 +4,17 @@ import io.concord.jdbc.ConcordDatabaseProperties.Initialization;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The thread that keeps the catalog and the {@link TableLists} current, and reads the change table. It borrows a connection for each round. */
+/**
+ * Keeps the catalog current, and reads the change table. The {@link TableLists} have a second thread, because hits need them while the
+ * first one waits for a full pool.
+ */
 final class Watcher implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Watcher.class.getName());
 
@@ -23,9 +26,10 @@ final class Watcher implements AutoCloseable {
 
     private final Database database;
     private final TableLists lists;
-    private final DataSource source;
+    private final Connections connections;
     private final ConcordDatabaseProperties settings;
-    private final Thread thread = new Thread(this::run, "concord-database");
+    private final List<Thread> threads =
+            List.of(new Thread(this::run, "concord-database"), new Thread(this::runLists, "concord-table-lists"));
     private final Truncations truncations = new Truncations();
     private volatile boolean isClosed;
 
@@ -34,16 +38,18 @@ final class Watcher implements AutoCloseable {
     private @Nullable ChangeTable changeTable;
     private boolean followsOutside;
     private boolean isIncomplete;
+    private List<String> migration = List.of();
+    private List<String> loggedMigration = List.of();
     private long checkedNanos;
     private long installNanos = System.nanoTime();
     private String failure = "";
 
-    Watcher(Database database, TableLists lists, DataSource source, ConcordDatabaseProperties settings) {
+    Watcher(Database database, TableLists lists, Connections connections, ConcordDatabaseProperties settings) {
         this.database = database;
         this.lists = lists;
-        this.source = source;
+        this.connections = connections;
         this.settings = settings;
-        thread.setDaemon(true);
+        threads.forEach(thread -> thread.setDaemon(true));
     }
 
     /**
@@ -53,6 +59,7 @@ final class Watcher implements AutoCloseable {
      */
     void start() {
         try {
+            updateLists();
             for (int round = 0; round < FIRST_ROUNDS && !round(); round++) {
                 LOG.log(Level.DEBUG, "the change table needs another round");
             }
@@ -62,14 +69,31 @@ final class Watcher implements AutoCloseable {
             }
             failed(e);
         }
-        thread.start();
+        threads.forEach(Thread::start);
+    }
+
+    private void runLists() {
+        while (!isClosed) {
+            try {
+                updateLists();
+            } catch (RuntimeException e) {
+                LOG.log(Level.DEBUG, "the cache manager is unavailable", e);
+            }
+            LockSupport.parkNanos(settings.pause().toNanos());
+        }
+    }
+
+    private void updateLists() {
+        if (!connections.isStopped() && database.changes().isCurrent()) {
+            lists.update(System.nanoTime());
+        }
     }
 
     private void run() {
         while (!isClosed) {
             boolean isComplete = true;
             try {
-                isComplete = round();
+                isComplete = connections.isStopped() || round();
             } catch (SQLException | RuntimeException e) {
                 failed(e);
             }
@@ -80,8 +104,11 @@ final class Watcher implements AutoCloseable {
     }
 
     private void failed(Exception e) {
+        if (connections.isStopped()) {
+            return;
+        }
         var text = String.valueOf(e.getMessage());
-        if (!isClosed && (failure.isEmpty() || (e instanceof CannotFollowException && !text.equals(failure)))) {
+        if (failure.isEmpty() || (e instanceof CannotFollowException && !text.equals(failure))) {
             LOG.log(
                     Level.WARNING,
                     e instanceof CannotFollowException
@@ -96,28 +123,22 @@ final class Watcher implements AutoCloseable {
     private boolean round() throws SQLException {
         long began = System.nanoTime();
         boolean isConnected = database.changes().isCurrent();
-        if (isConnected) {
-            lists.update(began);
-        }
         long checkNanos = followsOutside ? settings.lag().toNanos() / 3 : CHECK_NANOS;
         boolean checks =
                 !database.isKnown() || began - checkedNanos >= checkNanos || (isConnected && database.hasOldCatalog());
         if (!checks && !(isConnected && changeTable != null)) {
             return true;
         }
-        try (var connection = ObservedDataSources.unobserved(source)) {
-            connection.setAutoCommit(true);
+        Connections.Work<Boolean> work = connection -> {
             if (checks) {
                 check(connection);
                 checkedNanos = began;
             }
-            var table = changeTable;
-            if (table != null && isConnected) {
-                if (!table.evictAndDelete(connection)) {
-                    return false;
-                }
-                database.caughtUp(checkedNanos);
-            }
+            return !isConnected || catchUp(connection);
+        };
+        boolean isComplete = followsOutside ? connections.poll(work) : connections.borrow(work);
+        if (!isComplete) {
+            return false;
         }
         if (!failure.isEmpty() && isConnected) {
             failure = "";
@@ -126,25 +147,62 @@ final class Watcher implements AutoCloseable {
         return true;
     }
 
+    /** Returns false if the change table has more rows. */
+    private boolean catchUp(Connection connection) throws SQLException {
+        if (changeTable != null) {
+            if (!changeTable.evictAndDelete(connection)) {
+                return false;
+            }
+            database.caughtUp(checkedNanos);
+        }
+        return true;
+    }
+
     private void check(Connection connection) throws SQLException {
         refresh(connection);
-        if (isIncomplete
+        if ((isIncomplete || !migration.isEmpty())
                 && settings.initializeSchema() == Initialization.ALWAYS
                 && System.nanoTime() - installNanos >= 0) {
-            try {
-                new Triggers(database.catalog()).install(connection);
-            } catch (SQLException e) {
-                installNanos = System.nanoTime() + INSTALL_PAUSE_NANOS;
-                LOG.log(Level.WARNING, "The triggers were not created, and will be tried again: " + e.getMessage());
-            }
+            install(connection);
             refresh(connection);
         }
+        logMigration();
         var catalog = database.catalog();
         if (followsOutside
                 && catalog.dialect.isMysql()
                 && truncations.haveHappened(connection, catalog, database.changes())) {
             database.forgetAll();
         }
+    }
+
+    /** A function of another owner must not keep new tables from getting their triggers. */
+    private void install(Connection connection) {
+        var triggers = new Triggers(database.catalog());
+        try {
+            triggers.migrate(connection);
+        } catch (SQLException e) {
+            installNanos = System.nanoTime() + INSTALL_PAUSE_NANOS;
+            LOG.log(
+                    loggedMigration.isEmpty() ? Level.WARNING : Level.DEBUG,
+                    "The trigger function was not replaced: " + e.getMessage());
+        }
+        try {
+            triggers.install(connection);
+        } catch (SQLException e) {
+            installNanos = System.nanoTime() + INSTALL_PAUSE_NANOS;
+            LOG.log(Level.WARNING, "The triggers were not created, and will be tried again: " + e.getMessage());
+        }
+    }
+
+    private void logMigration() {
+        if (!migration.isEmpty() && !migration.equals(loggedMigration)) {
+            LOG.log(
+                    Level.ERROR,
+                    "The trigger function of an earlier release of Concord changes the result of lastval(), so writers can"
+                            + " store wrong ids. Run this SQL as the owner of the function:"
+                            + Triggers.script(migration));
+        }
+        loggedMigration = migration;
     }
 
     private void refresh(Connection connection) throws SQLException {
@@ -177,6 +235,7 @@ final class Watcher implements AutoCloseable {
                             + " or set concord.database.initialize-schema=always:"
                             + Triggers.script(triggers.additions()));
         }
+        migration = triggers.migration();
         isIncomplete = !unreported.isEmpty();
         changeTable = followsOutside && triggers.hasTable()
                 ? new ChangeTable(catalog, triggers.table(), database.changes())
@@ -221,13 +280,16 @@ final class Watcher implements AutoCloseable {
         }
     }
 
-    /** Does not interrupt the thread, because that would close the files of an embedded database. */
+    /** Does not interrupt the threads, because that would close the files of an embedded database. */
     @Override
     public void close() {
         isClosed = true;
-        LockSupport.unpark(thread);
+        connections.stop();
+        threads.forEach(LockSupport::unpark);
         try {
-            thread.join(settings.lag().toMillis());
+            for (var thread : threads) {
+                thread.join(settings.lag().toMillis());
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

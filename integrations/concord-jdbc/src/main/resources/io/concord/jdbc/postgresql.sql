@@ -29,6 +29,9 @@ union all select case when provolatile = 'i' then 'VERSION'
     '', proname::text, p.xmin::text
   from pg_proc p join pg_language l on l.oid = prolang
   where p.oid >= 16384 and prorettype <> 'trigger'::regtype
+union all select 'OUTDATED_FUNCTION', nspname::text, proname::text, ''
+  from pg_proc join pg_namespace n on n.oid = pronamespace
+  where proname = 'concord_changes' and strpos(prosrc, 'concord.changed_') > 0
 union all select 'HOME', current_schema()::text, current_user::text, ''
 union all select 'OTHER_SCHEMA', unnest(array['pg_catalog', 'pg_temp', 'information_schema']), '', ''
 union all select 'VERSION', '', '', pg_postmaster_start_time()::text
