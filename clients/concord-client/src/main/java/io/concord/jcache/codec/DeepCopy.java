@@ -18,14 +18,17 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 /** Copies the value of a database column within this JVM, so that a change of one object does not show in the other. */
 public final class DeepCopy {
     private static final int DEPTH_MAX = 100;
+
+    /** Each reference to a shared object gets its own copy, as it would from the database. This limits those copies. */
+    private static final int REPEATS_MAX = 100_000;
 
     /** The fields of an application's class; empty if it is or extends a class of the JDK, or is closed to reflection. */
     private static final ClassValue<Optional<List<Field>>> FIELDS = new ClassValue<>() {
@@ -47,21 +53,30 @@ public final class DeepCopy {
         }
     };
 
+    private final Set<Object> immutable = Collections.newSetFromMap(new IdentityHashMap<>(2));
+    private final Set<Object> copied = Collections.newSetFromMap(new IdentityHashMap<>(2));
+    private int repeats;
+
     private DeepCopy() {}
 
     public static boolean isImmutable(@Nullable Object value) {
-        return value instanceof String || value instanceof Long || isImmutable(value, 0);
+        return value instanceof String
+                || value instanceof Long
+                || value == null
+                || Immutables.isSimpleClass(value.getClass())
+                || new DeepCopy().isImmutable(value, 0);
     }
 
-    private static boolean isImmutable(@Nullable Object value, int depth) {
-        if (value == null || Immutables.isSimpleClass(value.getClass())) {
+    private boolean isImmutable(@Nullable Object value, int depth) {
+        if (value == null || Immutables.isSimpleClass(value.getClass()) || immutable.contains(value)) {
             return true;
         }
         var fields = FIELDS.get(value.getClass());
         return depth < DEPTH_MAX
                 && fields.isPresent()
                 && fields.get().stream().allMatch(field -> Modifier.isFinal(field.getModifiers()))
-                && fields.get().stream().allMatch(field -> isImmutable(read(field, value), depth + 1));
+                && fields.get().stream().allMatch(field -> isImmutable(OwnFields.read(value, field), depth + 1))
+                && immutable.add(value);
     }
 
     /**
@@ -71,7 +86,7 @@ public final class DeepCopy {
      */
     public static @Nullable Object of(@Nullable Object value) {
         try {
-            return copy(value, 0);
+            return new DeepCopy().copy(value, 0);
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
             throw new CacheException("the value of a column cannot be copied: " + e + "; make it Serializable", e);
         }
@@ -79,15 +94,15 @@ public final class DeepCopy {
 
     // Justification: entities have such dates.
     @SuppressWarnings("JavaUtilDate")
-    private static @Nullable Object copy(@Nullable Object value, int depth)
-            throws IOException, ReflectiveOperationException {
-        if (value == null || isImmutable(value)) {
+    private @Nullable Object copy(@Nullable Object value, int depth) throws IOException, ReflectiveOperationException {
+        if (value == null || isImmutable(value, 0)) {
             return value;
         }
         var type = value.getClass();
         if (depth > DEPTH_MAX || isLocator(value)) {
             throw new IOException(type.getName() + " contains itself, or belongs to a connection");
         }
+        count(value);
         if (value instanceof Date date) {
             return date.clone();
         }
@@ -108,12 +123,18 @@ public final class DeepCopy {
         return value instanceof Serializable ? bySerialization(value) : byFields(value, depth + 1);
     }
 
+    private void count(Object original) throws IOException {
+        if (!copied.add(original) && ++repeats > REPEATS_MAX) {
+            throw new IOException("it repeats its objects more than " + REPEATS_MAX + " times");
+        }
+    }
+
     private static boolean isLocator(Object value) {
         return Stream.of(Blob.class, Clob.class, SQLXML.class, Struct.class, java.sql.Array.class)
                 .anyMatch(type -> type.isInstance(value));
     }
 
-    private static Object ofArray(Object array, int depth) throws IOException, ReflectiveOperationException {
+    private Object ofArray(Object array, int depth) throws IOException, ReflectiveOperationException {
         int length = Array.getLength(array);
         var copy = Array.newInstance(array.getClass().getComponentType(), length);
         System.arraycopy(array, 0, copy, 0, length);
@@ -125,7 +146,7 @@ public final class DeepCopy {
         return copy;
     }
 
-    private static Object byFields(Object value, int depth) throws IOException, ReflectiveOperationException {
+    private Object byFields(Object value, int depth) throws IOException, ReflectiveOperationException {
         var type = value.getClass();
         if (type.isRecord()) {
             var components = new ArrayList<@Nullable Object>();
@@ -144,10 +165,22 @@ public final class DeepCopy {
     }
 
     /** The copy gets the classes of the original, whatever their class loaders are. */
-    private static Object bySerialization(Object value) throws IOException, ClassNotFoundException {
+    private Object bySerialization(Object value) throws IOException, ClassNotFoundException {
         var classes = new ArrayDeque<Class<?>>();
         var bytes = new ByteArrayOutputStream();
         try (var out = new ObjectOutputStream(bytes) {
+            {
+                enableReplaceObject(true);
+            }
+
+            @Override
+            protected Object replaceObject(Object part) throws IOException {
+                if (part != value && !Immutables.isSimpleClass(part.getClass())) {
+                    count(part);
+                }
+                return part;
+            }
+
             @Override
             protected void annotateClass(Class<?> type) {
                 classes.add(type);
@@ -162,14 +195,6 @@ public final class DeepCopy {
             }
         }) {
             return in.readObject();
-        }
-    }
-
-    private static @Nullable Object read(Field field, Object object) {
-        try {
-            return field.get(object);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

@@ -34,18 +34,13 @@ final class HibernateValues {
     }
 
     /** Returns the entity of a proxy; null if it is not loaded. Reads only fields, because the proxy's methods may use its session. */
-    static @Nullable Object targetOf(Object proxy) throws IllegalAccessException {
-        var initializer = field(proxy, "$$_hibernate_interceptor");
-        return initializer == null ? null : field(initializer, "target");
+    static @Nullable Object targetOf(Object proxy) {
+        return OwnFields.read(OwnFields.read(proxy, "$$_hibernate_interceptor"), "target");
     }
 
-    private static @Nullable Object field(Object owner, String name) throws IllegalAccessException {
-        for (var field : OwnFields.of(owner.getClass()).readable()) {
-            if (field.getName().equals(name)) {
-                return field.get(owner);
-            }
-        }
-        return null;
+    /** Returns the entity of a loaded proxy, and any other object itself. */
+    static Object unproxied(Object object) {
+        return isProxy(object) ? Objects.requireNonNullElse(targetOf(object), object) : object;
     }
 
     /** Returns the collection within one of Hibernate, whose own methods may use its session. */

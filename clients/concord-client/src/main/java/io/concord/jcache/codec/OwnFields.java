@@ -2,6 +2,8 @@ package io.concord.jcache.codec;
 
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The instance fields of a class and its superclasses, without those of the JDK.
@@ -24,5 +26,27 @@ record OwnFields(List<Field> readable, boolean areAll) {
 
     static OwnFields of(Class<?> type) {
         return KNOWN.get(type);
+    }
+
+    Optional<Field> named(String name) {
+        return readable.stream().filter(field -> field.getName().equals(name)).findFirst();
+    }
+
+    /** Returns null if there is no owner, or if it has no such field. */
+    static @Nullable Object read(@Nullable Object owner, String name) {
+        return owner == null
+                ? null
+                : of(owner.getClass())
+                        .named(name)
+                        .map(field -> read(owner, field))
+                        .orElse(null);
+    }
+
+    static @Nullable Object read(Object owner, Field accessible) {
+        try {
+            return accessible.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

@@ -4,8 +4,11 @@ import io.concord.jcache.api.RefusedException;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,9 @@ record RoundTrip(Shapes shapes, ValueParts parts) {
      */
     boolean isPlain(Object value) {
         try {
-            return value.getClass() == ArrayList.class ? allPlain((List<?>) value, 1) : isPlain(value, 0);
+            return value.getClass() == ArrayList.class
+                    ? allPlain((List<?>) value, 1, identitySet())
+                    : isPlain(value, 0, identitySet());
         } catch (ReflectiveOperationException | RuntimeException e) {
             return false;
         }
@@ -35,31 +40,39 @@ record RoundTrip(Shapes shapes, ValueParts parts) {
      *
      * @throws CacheException if the entry refers to its session factory
      */
-    boolean isPlainRow(@Nullable Object value, int depth) {
-        if (value == null || ValueParts.isSimple(value)) {
+    boolean isPlainRow(Object value) {
+        return isPlainRow(value, 0, identitySet());
+    }
+
+    private static Set<Object> identitySet() {
+        return Collections.newSetFromMap(new IdentityHashMap<>(4));
+    }
+
+    private boolean isPlainRow(@Nullable Object value, int depth, Set<Object> seen) {
+        if (value == null || ValueParts.isSimple(value) || !seen.add(value)) {
             return true;
         }
         if (depth > ROW_DEPTH_MAX) {
             return false;
         }
         if (value instanceof Object[] elements) {
-            return Arrays.stream(elements).allMatch(element -> isPlainRow(element, depth + 1));
+            return Arrays.stream(elements).allMatch(element -> isPlainRow(element, depth + 1, seen));
         }
         if (value.getClass() == ArrayList.class) {
-            return isPlainRow(((List<?>) value).toArray(), depth);
+            return isPlainRow(((List<?>) value).toArray(), depth, seen);
         }
         var name = value.getClass().getName();
         if (name.equals("org.hibernate.cache.spi.entry.ReferenceCacheEntryImpl")) {
             throw new CacheException(
                     "a reference to an entity cannot be shared; set concord.client.values=local, or hibernate.cache.use_reference_entries=false");
         }
-        return name.startsWith("org.hibernate.cache.") && hasPlainFields(value, depth);
+        return name.startsWith("org.hibernate.cache.") && hasPlainFields(value, depth, seen);
     }
 
-    private boolean hasPlainFields(Object entry, int depth) {
+    private boolean hasPlainFields(Object entry, int depth, Set<Object> seen) {
         try {
             for (var field : parts.classOf(entry).fields()) {
-                if (!isPlainRow(field.get(entry), depth + 1)) {
+                if (!isPlainRow(field.get(entry), depth + 1, seen)) {
                     return false;
                 }
             }
@@ -69,38 +82,38 @@ record RoundTrip(Shapes shapes, ValueParts parts) {
         }
     }
 
-    private boolean isPlain(@Nullable Object value, int depth) throws ReflectiveOperationException {
-        if (value == null || ValueParts.isSimple(value)) {
+    private boolean isPlain(@Nullable Object value, int depth, Set<Object> seen) throws ReflectiveOperationException {
+        if (value == null || ValueParts.isSimple(value) || !seen.add(value)) {
             return true;
         }
         if (value instanceof Record) {
             var type = parts.classOf(value);
             return !type.isRebuilt()
                     && !type.methods().contains("readResolve")
-                    && keepsItsComponents(value, type, depth);
+                    && keepsItsComponents(value, type, depth, seen);
         }
         // Only immutable lists, because a constructor gets them.
         return value.getClass().getName().startsWith("java.util.ImmutableCollections$List")
-                && allPlain((List<?>) value, depth + 1);
+                && allPlain((List<?>) value, depth + 1, seen);
     }
 
-    private boolean allPlain(List<?> elements, int depth) throws ReflectiveOperationException {
+    private boolean allPlain(List<?> elements, int depth, Set<Object> seen) throws ReflectiveOperationException {
         for (var element : elements) {
-            if (depth > PLAIN_DEPTH_MAX || !isPlain(element, depth)) {
+            if (depth > PLAIN_DEPTH_MAX || !isPlain(element, depth, seen)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean keepsItsComponents(Object record, ComparedClass type, int depth)
+    private boolean keepsItsComponents(Object record, ComparedClass type, int depth, Set<Object> seen)
             throws ReflectiveOperationException {
         var shape = shapes.ofRecord(record.getClass());
         var components = new Object[type.fields().size()];
         for (int i = 0; i < components.length; i++) {
             components[i] = type.fields().get(i).get(record);
         }
-        return allPlain(Arrays.asList(components), depth + 1)
+        return allPlain(Arrays.asList(components), depth + 1, seen)
                 && new Comparison(parts)
                         .difference(record, shape.constructor().newInstance(components))
                         .isEmpty();

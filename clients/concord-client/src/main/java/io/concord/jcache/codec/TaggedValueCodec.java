@@ -45,7 +45,7 @@ record TaggedValueCodec<V>(Class<V> type, Serial serial, long compressFromBytes,
 
     private Value uncompressed(V value, @Nullable Type resultType) {
         if (value instanceof Labelled labelled) {
-            var isChecked = resultType != null && !roundTrip.isPlainRow(labelled.value(), 0);
+            var isChecked = resultType != null && !roundTrip.isPlainRow(labelled.value());
             var form = serial.write(labelled.value());
             if (isChecked) {
                 roundTrip.requireEqual(labelled.value(), () -> serial.copyOf(form), Object.class);
