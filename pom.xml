@@ -100,6 +100,8 @@
     <micrometer.version>1.17.2</micrometer.version>
     <!-- The release that uses this version of Spring Framework. Only the modules for Spring Boot get it from Boot's BOM. -->
     <spring-data.version>4.1.2</spring-data.version>
+    <lombok.version>1.18.42</lombok.version>
+    <commons-lang3.version>3.20.0</commons-lang3.version>
     <kotlin.version>2.3.21</kotlin.version>
     <kotlin-coroutines.version>1.10.2</kotlin-coroutines.version>
     <context-propagation.version>1.1.3</context-propagation.version>

@@ -57,6 +57,7 @@ class LocalKeysTest {
             List.of(bean("long id = 7;"), bean("long id = 7; String region = \"eu\";")),
             List.of(record("long id", "7"), record("long id, String region", "7, \"eu\"")),
             List.of(record("int shop, int id", "1, 7"), record("int id, int shop", "7, 1")),
+            List.of(bean("int id = 7;"), bean("long id = 7;")),
             List.of(record("int id", "7"), record("long id", "7")),
             List.of(record("long id", "7"), bean("long id = 7;")),
             List.of(

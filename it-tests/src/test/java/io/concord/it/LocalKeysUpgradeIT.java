@@ -87,11 +87,31 @@ class LocalKeysUpgradeIT {
         }
     }
 
+    /** Earlier clients cannot see that it compares all its fields. */
+    static final class Shelf {
+        private final int number;
+
+        Shelf(int number) {
+            this.number = number;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Shelf shelf && number == shelf.number;
+        }
+
+        @Override
+        public int hashCode() {
+            return number;
+        }
+    }
+
     /** The application. Its argument names the cache. A command is a verb and the index of a key. */
     static final class Shop {
         static final List<Object> KEYS = List.of(
                 7L,
                 "tea",
+                new Shelf(7),
                 new UUID(1, 2),
                 Color.RED,
                 new Shirt(7, Color.RED),

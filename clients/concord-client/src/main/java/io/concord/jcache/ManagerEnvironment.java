@@ -61,7 +61,7 @@ record ManagerEnvironment(
                 HttpStoreConnection.openForCaches(settings, key.classLoader(), Exceptions::of),
                 settings.transport().timeout(),
                 values.undecodableIsMiss(),
-                new Codecs(key.classLoader(), serial, values.compressFromBytes()),
+                new Codecs(key.classLoader(), serial, values.compressFromBytes(), values.exactKeys()),
                 settings.near(),
                 settings.ttls(),
                 settings.caches());

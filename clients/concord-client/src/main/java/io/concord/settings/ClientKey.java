@@ -109,6 +109,10 @@ public enum ClientKey {
             0,
             67_108_864,
             "size from which the values of caches are compressed; 0 for never. Older clients cannot read compressed values"),
+    EXACT_KEYS(
+            "concord.client.exact-keys",
+            "classes or packages of local keys whose `equals` compares the class and all fields exactly, for example "
+                    + "`com.acme.PriceKey,com.acme.keys.*`; such keys are evicted one by one"),
     REOPEN_CACHES(
             "concord.client.reopen-caches",
             "`true`: a cache that an operator or another JVM has deleted creates itself again, "

@@ -5,6 +5,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -133,7 +135,21 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
                 serialFilter(),
                 text(ClientKey.VALUE_FORMAT_PROVIDER, ""),
                 undecodable.equals(ValueSettings.MISS),
-                sources.number(ClientKey.COMPRESS_FROM_BYTES));
+                sources.number(ClientKey.COMPRESS_FROM_BYTES),
+                exactKeys());
+    }
+
+    private List<String> exactKeys() {
+        var patterns = Arrays.stream(text(ClientKey.EXACT_KEYS, "").split("[,;\\s]+"))
+                .filter(pattern -> !pattern.isEmpty())
+                .toList();
+        for (var pattern : patterns) {
+            if (!pattern.matches("(?U)[\\w$]+([.][\\w$]+)*([.][*]{1,2})?")) {
+                sources.report(ClientKey.EXACT_KEYS.key() + " has '" + pattern
+                        + "'; it must list classes or packages, such as com.acme.PriceKey,com.acme.keys.*");
+            }
+        }
+        return patterns;
     }
 
     /** A property that begins with a semicolon adds to the filter of the other sources. Spring Boot's starter uses this. */

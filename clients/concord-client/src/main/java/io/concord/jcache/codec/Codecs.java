@@ -2,6 +2,7 @@ package io.concord.jcache.codec;
 
 import io.concord.jcache.api.ValueFormat;
 import io.concord.jcache.api.ValueFormatProvider;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -12,8 +13,14 @@ import javax.cache.CacheException;
  *
  * @param loader the class loader of the cache manager, which finds the classes of keys and values
  * @param compressFromBytes the size from which values are compressed; 0 for never
+ * @param exactKeys the classes and packages of keys whose {@code equals} compares all fields
  */
-public record Codecs(ClassLoader loader, SerialSettings settings, long compressFromBytes) {
+public record Codecs(ClassLoader loader, SerialSettings settings, long compressFromBytes, List<String> exactKeys) {
+    /** Creates codecs without declared keys. */
+    public Codecs(ClassLoader loader, SerialSettings settings, long compressFromBytes) {
+        this(loader, settings, compressFromBytes, List.of());
+    }
+
     /** Creates codecs that do not compress. */
     public Codecs(ClassLoader loader, SerialSettings settings) {
         this(loader, settings, 0);
@@ -26,7 +33,7 @@ public record Codecs(ClassLoader loader, SerialSettings settings, long compressF
      * @throws CacheException if no key of this type has a canonical form
      */
     public <K> KeyCodec<K> keys(Class<K> type) {
-        return new KeyCodec<>(type, serial(type));
+        return new KeyCodec<>(type, serial(type), new Shapes(), new ExactKeys(exactKeys));
     }
 
     /**

@@ -1,9 +1,7 @@
 package io.concord.jcache.codec;
 
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A date equals dates of other classes, which have other texts in a key. Classes are named, because java.sql is optional. */
 final class EqualDates {
@@ -20,23 +18,9 @@ final class EqualDates {
     /** Returns a copy of the key whose dates have this class, or the key itself if it has no date. */
     @SuppressWarnings("JavaUtilDate") // Applications use this type.
     static Object as(String dateClass, Object key, KeyEquality equality) throws ReflectiveOperationException {
-        if (isOne(key)) {
-            return Class.forName(dateClass).getConstructor(long.class).newInstance(((Date) key).getTime());
-        }
-        var parts = KeyParts.ofContainer(key);
-        if (parts == null) {
-            if (key instanceof Enum || KeyEquality.isOfJdk(key.getClass()) || !ObjectShape.hasEquals(key.getClass())) {
-                return key;
-            }
-            parts = equality.parts(key);
-        }
-        var values = new ArrayList<@Nullable Object>();
-        var hasDate = false;
-        for (var value : parts.values()) {
-            var other = value == null ? null : as(dateClass, value, equality);
-            hasDate |= other != value;
-            values.add(other);
-        }
-        return hasDate ? parts.maker().apply(values) : key;
+        KeyRewrite.Replacement ofDates = part -> isOne(part)
+                ? Class.forName(dateClass).getConstructor(long.class).newInstance(((Date) part).getTime())
+                : part;
+        return new KeyRewrite(equality, ofDates).of(key);
     }
 }

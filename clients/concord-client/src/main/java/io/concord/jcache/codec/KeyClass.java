@@ -2,22 +2,28 @@ package io.concord.jcache.codec;
 
 import java.io.IOException;
 import java.io.ObjectStreamClass;
+import java.io.Serializable;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import javax.cache.CacheException;
 
 /**
  * What {@code equals} compares in one class of the keys of local values. Only known code counts: that of the JDK and of some
- * libraries, and the compiler's in a record. Tests with other values cannot prove what any other {@code equals} ignores.
+ * libraries, the compiler's in a record, and code with an {@link EqualsProof}. Tests with other values cannot prove what any other
+ * {@code equals} ignores, so the application must declare such a class.
  *
- * @param fields the compared fields of a {@link Kind#FIELDS}
+ * @param fields the compared fields
  * @param version describes all that another release could change in the names of its keys; empty if that is nothing
  */
 record KeyClass(Kind kind, List<Field> fields, String version) {
@@ -27,11 +33,21 @@ record KeyClass(Kind kind, List<Field> fields, String version) {
     private static final List<String> COLLECTIONS =
             List.of("java.", "com.google.common.collect.", "kotlin.collections.");
 
+    /** They equal objects of other classes, so they have no proof. Those classes are ambiguous, except the JDK's map entries. */
+    private static final Set<String> TUPLES =
+            Set.of("org.apache.commons.lang3.tuple.ImmutablePair", "org.apache.commons.lang3.tuple.ImmutableTriple");
+
     enum Kind {
         /** Immutable, and without parts. */
         VALUE,
         /** Compares all its fields, which are final. */
         FIELDS,
+        /** Compares all its fields, which may change. */
+        PROVEN,
+        /** Compares all its fields, as the application declares. */
+        DECLARED,
+        /** Has an {@code equals} that the application could declare. */
+        UNDECLARED,
         /** Compares the arguments of a method. */
         ARGUMENTS,
         /** A list, set or map that keeps the contract of its interface. */
@@ -41,16 +57,76 @@ record KeyClass(Kind kind, List<Field> fields, String version) {
         UNKNOWN
     }
 
-    static KeyClass of(Class<?> type) {
+    static KeyClass of(Class<?> type, ExactKeys declared) {
         try {
             var kind = kindOf(type);
+            if (kind == Kind.UNKNOWN && isNamedByFields(type)) {
+                return ofOwnEquals(type, declared);
+            }
+            if (kind == Kind.UNKNOWN && isSingleton(type)) {
+                return new KeyClass(Kind.PROVEN, List.of(), type.getName());
+            }
             var fields = kind == Kind.FIELDS ? ObjectShape.instanceFields(type) : List.<Field>of();
             return fields.stream().allMatch(Field::trySetAccessible)
                     ? new KeyClass(kind, fields, versionOf(type, kind, fields))
                     : new KeyClass(Kind.UNKNOWN, List.of(), "");
-        } catch (NoSuchMethodException | IOException e) {
+        } catch (ReflectiveOperationException | IOException | CacheException | LinkageError e) {
             return new KeyClass(Kind.UNKNOWN, List.of(), "");
         }
+    }
+
+    /** Kotlin's {@code object} equals only itself, and is named by its constant. */
+    private static boolean isSingleton(Class<?> type) throws NoSuchMethodException {
+        return !Serializable.class.isAssignableFrom(type)
+                && ObjectShape.constants(type).stream()
+                        .map(Field::getName)
+                        .toList()
+                        .equals(List.of("INSTANCE"))
+                && !ObjectShape.hasEquals(type);
+    }
+
+    private static boolean isNamedByFields(Class<?> type) throws NoSuchMethodException {
+        if (Modifier.isAbstract(type.getModifiers())
+                || !ObjectShape.hasEquals(type)
+                || !OwnFields.of(type).areAll()) {
+            return false;
+        }
+        return TUPLES.contains(type.getName())
+                || (Stream.of(Collection.class, Map.class, Map.Entry.class)
+                                .noneMatch(contract -> contract.isAssignableFrom(type))
+                        && !ComparedClass.of(type).hasOwnForm());
+    }
+
+    private static KeyClass ofOwnEquals(Class<?> type, ExactKeys declared) throws IOException, NoSuchFieldException {
+        boolean hasComponents = RecordShape.isRecord(type) && !RecordShape.lacksComponents(type);
+        var fields = hasComponents
+                ? componentsOf(type)
+                : OwnFields.of(type).readable().stream()
+                        .filter(DeclaredTypes::isSerialized)
+                        .toList();
+        boolean isProven = TUPLES.contains(type.getName()) || EqualsProof.holds(type, fields);
+        if (!isProven && !declared.includes(type)) {
+            return new KeyClass(Kind.UNDECLARED, List.of(), "");
+        }
+        var version = new StringBuilder(hasComponents ? "components" : "fields");
+        for (Class<?> each = type; each != Object.class; each = each.getSuperclass()) {
+            version.append(versionOf(each, Kind.FIELDS, ObjectShape.instanceFields(each)));
+        }
+        return new KeyClass(
+                isProven ? Kind.PROVEN : Kind.DECLARED,
+                fields,
+                version.append(fields).toString());
+    }
+
+    /** Leaves out the properties in the body of a data class, which are no part of its name. */
+    private static List<Field> componentsOf(Class<?> type) throws IOException, NoSuchFieldException {
+        var fields = new ArrayList<Field>();
+        for (var accessor : RecordShape.of(type).accessors()) {
+            var field = type.getDeclaredField(type.isRecord() ? accessor.getName() : MethodCode.fieldOf(accessor));
+            field.setAccessible(true);
+            fields.add(field);
+        }
+        return fields;
     }
 
     private static Kind kindOf(Class<?> type) throws NoSuchMethodException, IOException {

@@ -4,11 +4,15 @@ import java.lang.reflect.Field;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Currency;
 import java.util.Date;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,13 +33,27 @@ final class KeyClasses {
 
     private final Map<Class<?>, KeyClass> classes = new ConcurrentHashMap<>();
     private final Map<Set<Class<?>>, Long> versions = new ConcurrentHashMap<>();
+    private final ExactKeys declared;
+
+    KeyClasses(ExactKeys declared) {
+        this.declared = declared;
+    }
 
     /**
      * @param ambiguity why an equal key may have another name; null if it cannot
      * @param version a hash of the key's classes that a release can change; 0 if it has none, or is ambiguous
+     * @param isDeclared whether it relies on a declaration of the application
+     * @param hasPair whether a part equals a map entry of the JDK
+     * @param isOnlyLocal whether a shared cache has no name for it
      */
-    record Verdict(@Nullable String ambiguity, long version, boolean isMutable) {
-        static final Verdict SIMPLE = new Verdict(null, 0, false);
+    record Verdict(
+            @Nullable String ambiguity,
+            long version,
+            boolean isMutable,
+            boolean isDeclared,
+            boolean hasPair,
+            boolean isOnlyLocal) {
+        static final Verdict SIMPLE = new Verdict(null, 0, false, false, false, false);
     }
 
     Verdict examine(Object key) {
@@ -48,7 +66,21 @@ final class KeyClasses {
     }
 
     private KeyClass of(Class<?> type) {
-        return classes.computeIfAbsent(type, KeyClass::of);
+        return classes.computeIfAbsent(type, first -> KeyClass.of(type, declared));
+    }
+
+    /** Returns the setting that declares the classes of a key; empty if the key would still be ambiguous. */
+    Optional<String> declarationOf(Object key) {
+        var walk = new Walk();
+        walk.visit(key, 0);
+        var names = walk.undeclared.stream()
+                .flatMap(type -> DeclaredTypes.reachableFrom(type).stream())
+                .filter(type -> of(type).kind() == KeyClass.Kind.UNDECLARED)
+                .map(Class::getName)
+                .distinct()
+                .sorted()
+                .toList();
+        return walk.ambiguity != null || names.isEmpty() ? Optional.empty() : Optional.of(declared.lineWith(names));
     }
 
     /** Includes the declared types, so that a null or an empty list makes no other version. */
@@ -67,11 +99,28 @@ final class KeyClasses {
         private final Set<Class<?>> versioned = new HashSet<>();
         private final List<String> texts = new ArrayList<>();
         private final List<String> constants = new ArrayList<>();
+        private final List<Class<?>> undeclared = new ArrayList<>();
+        private final Set<Object> objects = Collections.newSetFromMap(new IdentityHashMap<>(2));
         private @Nullable Class<?> dateClass;
         private @Nullable String ambiguity;
         private boolean isMutable;
+        private boolean isDeclared;
+        private boolean hasPair;
+        private boolean hasEntry;
+        private boolean isOnlyLocal;
+        private boolean storesHash;
+        private boolean hasHashOfJvm;
 
         Verdict verdict() {
+            if (ambiguity == null && !undeclared.isEmpty()) {
+                distrust(undeclared.get(0));
+            }
+            if (ambiguity == null && hasPair && (hasEntry || isOnlyLocal)) {
+                ambiguity = "a key mixes a pair of Apache Commons with a map entry or a data class";
+            }
+            if (ambiguity == null && storesHash && hasHashOfJvm) {
+                ambiguity = "a key stores its hash code, which differs between JVMs for an enum or a class";
+            }
             if (ambiguity == null && !Collections.disjoint(texts, constants)) {
                 // Java serialization writes the text as a reference if it is the very object that names the constant.
                 ambiguity = "a key holds an enum constant and its name";
@@ -82,7 +131,7 @@ final class KeyClasses {
             long version = ambiguity != null || versioned.isEmpty()
                     ? 0
                     : versions.computeIfAbsent(versioned, KeyClasses.this::versionOf);
-            return new Verdict(ambiguity, version, isMutable);
+            return new Verdict(ambiguity, version, isMutable, isDeclared, hasPair, isOnlyLocal);
         }
 
         private boolean isKnown() {
@@ -110,12 +159,14 @@ final class KeyClasses {
                 return;
             }
             switch (known.kind()) {
-                case VALUE -> {}
+                case VALUE -> hasHashOfJvm |= part instanceof Enum || part instanceof Class || part instanceof Currency;
                 case FIELDS -> visitFields(part, known.fields(), depth + 1);
+                case PROVEN, DECLARED -> visitObject(part, known, depth + 1);
+                case UNDECLARED -> undeclared.add(type);
                 case ARGUMENTS -> visitArguments(SimpleKeys.arguments(part), depth + 1);
                 case COLLECTION -> visitCollection(part, depth + 1);
                 case JDK -> visitOfJdk(part, depth + 1);
-                case UNKNOWN -> distrust(part);
+                case UNKNOWN -> distrust(part.getClass());
             }
         }
 
@@ -129,9 +180,31 @@ final class KeyClasses {
                     }
                 }
             } catch (IllegalAccessException e) {
-                distrust(owner);
+                distrust(owner.getClass());
             }
             isMutable = owner instanceof Record ? isMutable : wasMutable;
+        }
+
+        private void visitObject(Object owner, KeyClass type, int depth) {
+            if (!objects.add(owner)) {
+                return;
+            }
+            isMutable = true;
+            isDeclared |= type.kind() == KeyClass.Kind.DECLARED;
+            isOnlyLocal |= RecordShape.lacksComponents(owner.getClass());
+            hasHashOfJvm |= type.fields().isEmpty();
+            hasPair |= owner instanceof Map.Entry;
+            for (var field : type.fields()) {
+                var value = OwnFields.read(owner, field);
+                storesHash |= value instanceof Integer
+                        && field.getName().toLowerCase(Locale.ROOT).contains("hash");
+                // Of all equal arrays, only that of the field's own type is exact.
+                visitArguments(
+                        value instanceof Object[] array && array.getClass() == field.getType()
+                                ? Arrays.asList(array)
+                                : Collections.singletonList(value),
+                        depth);
+            }
         }
 
         /** Arrays of objects are ambiguous, because a {@code String[]} equals an {@code Object[]} here. */
@@ -167,6 +240,7 @@ final class KeyClasses {
             }
             isMutable = true;
             if (part instanceof Map.Entry<?, ?> entry) {
+                hasEntry = true;
                 visit(entry.getKey(), depth);
                 visit(entry.getValue(), depth);
             } else if (part instanceof Date) {
@@ -175,12 +249,12 @@ final class KeyClasses {
                 }
                 dateClass = part.getClass();
             } else if (part instanceof URL || KeyAtoms.of(part) == null) {
-                distrust(part);
+                distrust(part.getClass());
             }
         }
 
-        private void distrust(Object part) {
-            ambiguity = "a key is or holds a " + part.getClass().getName() + ", and an equal one may have other data;"
+        private void distrust(Class<?> type) {
+            ambiguity = "a key is or holds a " + type.getName() + ", and an equal one may have other data;"
                     + " use its id, or a record without an equals of its own";
         }
     }

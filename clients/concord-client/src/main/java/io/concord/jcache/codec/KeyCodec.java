@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeyCodec<K> {
     private final Class<K> type;
     private final Serial serial;
-    private final Shapes shapes = new Shapes();
+    private final ExactKeys exactKeys;
+    private final Shapes shapes;
     private final KeyWriter writer;
 
     /** Writes keys that came from the store, which must not count as used by the application. */
@@ -29,13 +30,15 @@ public final class KeyCodec<K> {
     /** Writes classes that this JVM may not read. */
     private final KeyWriter unrestricted;
 
-    KeyCodec(Class<K> type, Serial serial) {
+    KeyCodec(Class<K> type, Serial serial, Shapes shapes, ExactKeys exactKeys) {
         if (type.isArray()) {
             throw new CacheException("a cache declares keys of the type " + type.getSimpleName()
                     + ", but arrays with the same elements are not equal; declare a List, a String or a record");
         }
         this.type = type;
         this.serial = serial;
+        this.shapes = shapes;
+        this.exactKeys = exactKeys;
         this.writer = new KeyWriter(serial, shapes, shapes::use);
         this.rewriter = new KeyWriter(serial, shapes, stored -> {});
         this.unrestricted = new KeyWriter(serial.allowingAll(), shapes, unused -> {});
@@ -70,7 +73,7 @@ public final class KeyCodec<K> {
 
     /** Returns the names of keys whose values stay in this JVM. */
     public LocalKeys ofLocalValues() {
-        return new LocalKeys(serial);
+        return new LocalKeys(serial, exactKeys);
     }
 
     String text(K key) {

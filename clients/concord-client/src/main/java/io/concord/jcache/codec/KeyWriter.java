@@ -94,7 +94,7 @@ record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded, boole
         if (depth > KeyTags.DEPTH_MAX) {
             throw new CacheException("a key is nested more than " + KeyTags.DEPTH_MAX + " levels deep; make it flat");
         }
-        if (RecordShape.isRecord(value.getClass())) {
+        if (shapes.hasComponents(value.getClass())) {
             serial.requireAllowed(value.getClass());
             var components = shapes.ofRecord(value.getClass()).components(value);
             return list(KeyTags.RECORD, escaped(value.getClass().getName()), items(components, depth));

@@ -1,8 +1,12 @@
 package io.concord.jcache.codec;
 
 import io.concord.core.model.Key;
+import java.util.AbstractMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +17,8 @@ public final class LocalKeys {
     private final KeyCodec<Object> codec;
     private final MethodKeys<Object> keys;
     private final KeyWriter regular;
-    private final KeyClasses classes = new KeyClasses();
+    private final KeyClasses classes;
+    private final KeyEquality equality;
 
     /**
      * A key with its name. Two of them are equal if their keys are.
@@ -23,9 +28,16 @@ public final class LocalKeys {
      * @param ambiguity why an equal key may have another name; null if it cannot
      * @param version a hash of the classes that another release may have changed; 0 if there are none, or the key is not exact
      * @param isIdentified whether the name reads back as an equal key
+     * @param twin another name under which a client can evict an equal key; null if there is none
      */
     public record Named(
-            Object key, int hash, Key name, @Nullable String ambiguity, long version, boolean isIdentified) {
+            Object key,
+            int hash,
+            Key name,
+            @Nullable String ambiguity,
+            long version,
+            boolean isIdentified,
+            @Nullable Key twin) {
         public boolean isExact() {
             return ambiguity == null;
         }
@@ -45,10 +57,13 @@ public final class LocalKeys {
         }
     }
 
-    LocalKeys(Serial serial) {
-        this.codec = new KeyCodec<>(Object.class, serial.allowingAll());
+    LocalKeys(Serial serial, ExactKeys declared) {
+        var shapes = new Shapes(true);
+        this.classes = new KeyClasses(declared);
+        this.equality = new KeyEquality(new KeyWriter(serial.allowingAll(), shapes, unused -> {}));
+        this.codec = new KeyCodec<>(Object.class, serial.allowingAll(), shapes, declared);
         this.keys = codec.ofMethods();
-        this.regular = new KeyWriter(serial.allowingAll(), new Shapes(), unused -> {}, true);
+        this.regular = new KeyWriter(serial.allowingAll(), shapes, unused -> {}, true);
     }
 
     public Named name(Object key) {
@@ -57,21 +72,62 @@ public final class LocalKeys {
             var verdict = classes.examine(key);
             if (verdict.ambiguity() == null && !verdict.isMutable()) {
                 var text = key instanceof CanonicalKey ? codec.text(key) : regular.text(key);
-                return new Named(key, hash, LongKeys.name(text), null, verdict.version(), true);
+                return new Named(key, hash, LongKeys.name(text), null, verdict.version(), true, null);
             }
             var text = codec.text(key);
             var copy = codec.copyOf(key, text);
+            var ambiguity = verdict.ambiguity() == null && verdict.isDeclared() ? refutation(key) : verdict.ambiguity();
             return new Named(
                     copy.hashCode() == hash ? copy : key,
                     hash,
                     LongKeys.name(text),
-                    verdict.ambiguity(),
-                    verdict.version(),
-                    true);
+                    ambiguity,
+                    ambiguity == null ? verdict.version() : 0,
+                    true,
+                    ambiguity == null ? twin(key, verdict) : null);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return new Named(
-                    key, hash, keys.namesToEvict(key).iterator().next(), String.valueOf(e.getMessage()), 0, false);
+                    key,
+                    hash,
+                    keys.namesToEvict(key).iterator().next(),
+                    String.valueOf(e.getMessage()),
+                    0,
+                    false,
+                    null);
         }
+    }
+
+    /** Returns why the declaration is wrong for this key; null if no test shows that. A package can get such a class at any time. */
+    private @Nullable String refutation(Object key) {
+        try {
+            equality.requireOneText(key);
+            return null;
+        } catch (ReflectiveOperationException | CacheException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    private @Nullable Key twin(Object key, KeyClasses.Verdict verdict) {
+        if (verdict.isOnlyLocal()) {
+            return MethodKeys.NAMELESS;
+        }
+        return verdict.hasPair() ? withEntries(key) : null;
+    }
+
+    /** A pair of Apache Commons equals a map entry of the JDK. Returns null if the fields of the key accept no such entry. */
+    private @Nullable Key withEntries(Object key) {
+        KeyRewrite.Replacement ofPairs =
+                part -> part instanceof Map.Entry<?, ?> pair ? new AbstractMap.SimpleEntry<>(pair) : part;
+        try {
+            return LongKeys.name(codec.text(new KeyRewrite(equality, ofPairs).of(key)));
+        } catch (ReflectiveOperationException | CacheException | ArrayStoreException e) {
+            return null;
+        }
+    }
+
+    /** Returns the line of a properties file that can make an ambiguous key exact. It names classes, and has no data. */
+    public Optional<String> declarationOf(Named named) {
+        return named.isIdentified() ? classes.declarationOf(named.key()) : Optional.empty();
     }
 
     /** Returns the other names that a change of the key must evict. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Names the entries of cached methods. A method can run uncached, so it uses only keys that every equal key evicts. */
 public final class MethodKeys<K> {
     /** No entry has this name. Evicting it reaches the local values of keys that cannot be written. */
-    private static final Key NAMELESS = new Key("0:nameless");
+    static final Key NAMELESS = new Key("0:nameless");
 
     private final KeyCodec<K> codec;
 

@@ -25,6 +25,20 @@ record RecordShape(Constructor<?> constructor, List<Method> accessors) {
         return type.isRecord() || (!Serializable.class.isAssignableFrom(type) && isDataClass(type));
     }
 
+    /**
+     * Returns whether a data class has a component without a plain accessor: Kotlin renames those of value classes and internal
+     * properties. Such a key has no stored form in a shared cache.
+     */
+    static boolean lacksComponents(Class<?> type) {
+        if (type.isRecord() || !isRecord(type)) {
+            return false;
+        }
+        var components =
+                dataComponents(type).stream().map(Method::getReturnType).toArray();
+        return Arrays.stream(type.getDeclaredConstructors())
+                .noneMatch(each -> Arrays.equals(each.getParameterTypes(), components));
+    }
+
     private static boolean isDataClass(Class<?> type) {
         return Arrays.stream(type.getAnnotations())
                         .anyMatch(each -> each.annotationType().getName().equals(KOTLIN))

@@ -16,6 +16,22 @@ final class Shapes {
     private final Map<Class<?>, Optional<InheritedState>> inherited = new ConcurrentHashMap<>();
     private final Map<Class<?>, List<Field>> references = new ConcurrentHashMap<>();
 
+    private final boolean isLocal;
+
+    Shapes() {
+        this(false);
+    }
+
+    /** @param isLocal whether it serves only the keys of local values */
+    Shapes(boolean isLocal) {
+        this.isLocal = isLocal;
+    }
+
+    /** A local key that {@link RecordShape#lacksComponents} is written by its fields. */
+    boolean hasComponents(Class<?> type) {
+        return RecordShape.isRecord(type) && !(isLocal && RecordShape.lacksComponents(type));
+    }
+
     ValueShape ofValue(Class<?> type) {
         return values.computeIfAbsent(type, ValueShape::of);
     }

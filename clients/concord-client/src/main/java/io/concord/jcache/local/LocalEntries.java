@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -47,6 +49,7 @@ public final class LocalEntries implements ResultStore {
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final LocalKeys keys;
+    private final Set<Class<?>> ambiguousClasses = ConcurrentHashMap.newKeySet();
     private final CacheSetup setup;
     private final boolean servesStale;
 
@@ -144,14 +147,21 @@ public final class LocalEntries implements ResultStore {
     public LocalSlot slot(Object key, Caller caller, ResultState state, boolean mayBeLoad) {
         shared.requireOpen();
         var named = keys.name(shared.stored(Objects.requireNonNull(key, "key")));
-        if (named.ambiguity() != null) {
-            // The reason can quote the key.
-            cache.warnOnce(
-                    "drops the values of some keys at each eviction of any key",
-                    isPrivate() ? "one has the class " + key.getClass().getName() : named.ambiguity());
+        if (!named.isExact() && ambiguousClasses.add(key.getClass())) {
+            warnOfAmbiguity(key.getClass(), named);
         }
         versions.keysOf(named);
         return new LocalSlot(this, state, key, named, caller, mayBeLoad);
+    }
+
+    private void warnOfAmbiguity(Class<?> type, LocalKeys.Named key) {
+        // The reason can quote the key.
+        var reason = isPrivate() ? "an equal key may have other data" : key.ambiguity();
+        var remedy = keys.declarationOf(key)
+                .map(line -> ". If equals compares the class and all fields exactly, set " + line);
+        cache.warnOnce(
+                "drops the values of some keys at each eviction of any key. One has the class " + type.getName(),
+                reason + remedy.orElse(""));
     }
 
     /** Returns the value in memory, valid or not. */
@@ -231,7 +241,7 @@ public final class LocalEntries implements ResultStore {
     /** Other clients may evict an inexact key under a name that this one cannot know. {@link LocalSearch} relies on the order. */
     int[] fingerprints(LocalKeys.Named key, Tags tags) {
         int name = key.name().fingerprint();
-        if (tags.isEmpty() && key.isExact()) {
+        if (tags.isEmpty() && key.isExact() && key.twin() == null) {
             return key.version() == 0 ? new int[] {name} : new int[] {name, versions.fingerprint()};
         }
         var all = IntStream.builder().add(key.isExact() ? name : LocalCache.ANY_KEY);
@@ -243,6 +253,9 @@ public final class LocalEntries implements ResultStore {
             all.add(name).add(key.hash());
         } else if (key.version() != 0) {
             all.add(versions.fingerprint());
+        }
+        if (key.twin() != null) {
+            all.add(key.twin().fingerprint());
         }
         return all.build().distinct().toArray();
     }

@@ -239,6 +239,8 @@ public record LocalSlot(
     /** Returns whether the key may have changed between two stamps under another name. The cluster checks only this one. */
     private boolean mayHaveOtherName(long from, long to) {
         return !named.isExact()
+                || (named.twin() != null
+                        && entries.isInvalidatedSince(named.twin().fingerprint(), from))
                 || (named.version() != 0
                         && (entries.cache.stamp() < to
                                 || entries.isInvalidatedSince(entries.versions.fingerprint(), from)));

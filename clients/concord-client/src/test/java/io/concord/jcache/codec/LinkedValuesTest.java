@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** These values have few objects, and so many paths that a walk along each path would never end. */
@@ -149,5 +150,30 @@ class LinkedValuesTest {
     void a_column_with_diamonds_is_shared_if_it_is_immutable_and_otherwise_refused() {
         assertThat(DeepCopy.isImmutable(diamonds("end"))).isTrue();
         assertThatThrownBy(() -> DeepCopy.of(diamonds(new int[1]))).hasMessageContaining("repeats its objects");
+    }
+
+    static final class Entity {
+        final int id = 7;
+        final Object parts = diamonds("end");
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Entity entity && id == entity.id;
+        }
+
+        @Override
+        public int hashCode() {
+            return id;
+        }
+    }
+
+    @Test
+    void an_entity_with_diamonds_can_be_a_key() {
+        var keys = codecs.keys(Object.class);
+        var local = keys.ofLocalValues();
+
+        assertThat(keys.ofMethods().aliases(new Entity())).isEmpty();
+        assertThat(keys.ofMethods().encode(new Entity()))
+                .isEqualTo(local.name(new Entity()).name());
     }
 }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
@@ -27,7 +28,15 @@ record UnknownSettings(Properties settings) {
             names(source, known).forEach(name -> put(settings, source, name, environment));
         }
         NearCacheKeys.addTo(settings, environment);
+        joinExactKeys(settings, environment);
         return new UnknownSettings(settings);
+    }
+
+    /** The client takes one text, but YAML may give a list. */
+    private static void joinExactKeys(Properties settings, Environment environment) {
+        var name = PREFIX + ".exact-keys";
+        settings.keySet().removeIf(key -> key.toString().matches(PREFIX + "[.]exact-?keys(\\[\\d+])?"));
+        Binder.get(environment).bind(name, String[].class).ifBound(list -> settings.put(name, String.join(",", list)));
     }
 
     private static Stream<ConfigurationPropertyName> names(

@@ -123,6 +123,18 @@ class ConnectionTest {
     }
 
     @Test
+    void exact_keys_are_a_text_or_a_list() {
+        var name = "concord.client.exact-keys";
+        String[][] spellings = {{name + "=shop.Keys$Price,blog.*"}, {name + "[0]=shop.Keys$Price", name + "[1]=blog.*"}
+        };
+        for (var properties : spellings) {
+            Applications.withCaching()
+                    .withPropertyValues(properties)
+                    .run(context -> assertThat(settings(context)).containsEntry(name, "shop.Keys$Price,blog.*"));
+        }
+    }
+
+    @Test
     void connection_details_override_the_properties_for_endpoints_token_and_tls() {
         Applications.withoutCaching()
                 .withPropertyValues(
