@@ -27,6 +27,9 @@ public final class HeapSize {
 
     private static final int OF_JDK = 24;
 
+    /** Each projection of Spring Data has its own proxy factory and interceptors. */
+    private static final int PROJECTION = 700;
+
     /** The objects of these packages are small, unless {@link #ofJdk} knows their content. */
     private static final Pattern KNOWN = Pattern.compile("(java|sun)[.](lang|util|time|math|net|sql|nio|text|io)[.].*");
 
@@ -85,6 +88,16 @@ public final class HeapSize {
         if (HibernateValues.isCollection(object) || HibernateValues.isProxy(object)) {
             add(HibernateValues.isProxy(object) ? HibernateValues.targetOf(object) : HibernateValues.wrapped(object));
             return 2L * OF_JDK;
+        }
+        var target = Projections.targetOf(object);
+        if (target != null) {
+            add(target);
+            return PROJECTION;
+        }
+        var columns = Projections.columnsOf(object);
+        if (columns != null) {
+            columns.values().forEach(this::add);
+            return OF_JDK + (long) NODE * columns.size();
         }
         var fields = OwnFields.of(type);
         long bytes = fields.areAll() ? HEADER : OF_JDK + ofJdk(object);

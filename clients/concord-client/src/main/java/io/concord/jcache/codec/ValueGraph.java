@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.Currency;
 import java.util.Date;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +71,7 @@ final class ValueGraph {
 
     private final boolean isLenient;
     private final MessageDigest sha = GraphHash.sha();
-    private final IdentityHashMap<Object, Node> known = new IdentityHashMap<>();
+    private final Map<Class<?>, IdentityHashMap<Object, Node>> knownByView = new HashMap<>();
     private final Deque<Due> due = new ArrayDeque<>();
 
     /** The reasons by the paths. */
@@ -107,13 +108,21 @@ final class ValueGraph {
      */
     record Link(String step, Node target, @Nullable Node key) {}
 
-    /** An object whose node is still empty. */
-    private record Due(Object value, Node node, ValuePath path) {}
+    /**
+     * An object whose node is still empty.
+     *
+     * @param view the interface of the projection that shows the object or its elements; {@code Object} if there is none
+     */
+    private record Due(Object value, Node node, ValuePath path, Class<?> view) {
+        Due as(Class<?> other) {
+            return new Due(value, node, path, other);
+        }
+    }
 
     /** @param isLenient whether to leave out transient fields, and to continue after a part that cannot be read */
     ValueGraph(Object value, boolean isLenient) {
         this.isLenient = isLenient;
-        this.root = nodeOf(value, ValuePath.ROOT);
+        this.root = nodeOf(value, ValuePath.ROOT, Object.class);
         while (!due.isEmpty() && !unread.containsKey(ROOT) && (isLenient || unread.isEmpty())) {
             var next = due.remove();
             try {
@@ -137,22 +146,23 @@ final class ValueGraph {
         return unread.entrySet().stream().findFirst().map(part -> part.getKey() + " " + part.getValue());
     }
 
-    private Node nodeOf(@Nullable Object value, ValuePath path) {
+    private Node nodeOf(@Nullable Object value, ValuePath path, Class<?> view) {
         if (++references > REFERENCES_MAX) {
             throw new IllegalStateException("the value is too large");
         }
         if (value == null) {
             return new Node("null");
         }
+        var known = knownByView.computeIfAbsent(view, first -> new IdentityHashMap<>());
         return known.computeIfAbsent(HibernateValues.unproxied(value), first -> {
             var node = new Node("");
-            due.add(new Due(first, node, path));
+            due.add(new Due(first, node, path, view));
             return node;
         });
     }
 
     private Node link(Due owner, String step, @Nullable Object value, @Nullable Node key) {
-        var target = nodeOf(value, owner.path().then(step));
+        var target = nodeOf(value, owner.path().then(step), owner.view());
         owner.node().links.add(new Link(step, target, key));
         return target;
     }
@@ -168,11 +178,42 @@ final class ValueGraph {
         } else if (HibernateValues.isCollection(value)) {
             var wrapped = HibernateValues.wrapped(value);
             if (isContainer(wrapped)) {
-                read(new Due(wrapped, object.node(), object.path()));
+                read(new Due(wrapped, object.node(), object.path(), object.view()));
             } else {
                 skip(object, "is a " + type.getName());
             }
-        } else if (type.isArray()) {
+        } else if (!readProjected(object)) {
+            readParts(value instanceof Map ? object.as(Object.class) : object);
+        }
+    }
+
+    /** Returns false unless the object is a projection, a tuple, or the target of a projection that shows known properties. */
+    private boolean readProjected(Due object) throws ReflectiveOperationException {
+        var target = Projections.targetOf(object.value());
+        if (target != null) {
+            var view = Projections.viewOf(object.value());
+            // A field that the projection hides may change without an eviction.
+            readContent(object.as(isLenient ? view : Object.class), "projection " + view.getName(), target);
+            return true;
+        }
+        var columns = Projections.columnsOf(object.value());
+        var properties = columns != null ? columns : Projections.shownBy(object.view(), object.value());
+        if (properties == null) {
+            return false;
+        }
+        var views = Projections.propertiesOf(object.view());
+        var parts = new ArrayList<Node>();
+        properties.forEach((name, property) -> parts.add(new Node(
+                name, link(object.as(views.getOrDefault(name, Object.class)), "." + name, property, null))));
+        object.node().text = "properties " + object.value().getClass().getName();
+        object.node().parts = parts;
+        return true;
+    }
+
+    private void readParts(Due object) throws IllegalAccessException {
+        var value = object.value();
+        var type = value.getClass();
+        if (type.isArray()) {
             var elements = IntStream.range(0, Math.min(Array.getLength(value), REFERENCES_MAX))
                     .mapToObj(i -> Array.get(value, i));
             readElements(object, elements.toList(), object.node());
@@ -187,7 +228,7 @@ final class ValueGraph {
         } else if (value instanceof Map.Entry<?, ?> entry && DeclaredTypes.isOfJdk(type)) {
             readElements(object, Arrays.asList(entry.getKey(), entry.getValue()), object.node());
         } else {
-            readFields(object);
+            readFields(object.as(Object.class));
         }
     }
 
