@@ -138,7 +138,7 @@ class LocalKeysUpgradeIT {
                 switch (words[0]) {
                     case "load" -> cache.get(key, () -> "loaded");
                     case "evict" -> cache.evict(key);
-                    case "put" -> cache.put(key, "put");
+                    case "put" -> cache.put(key, UUID.randomUUID());
                     default -> {}
                 }
                 return String.valueOf(cache.get(key) != null);
