@@ -7,10 +7,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
+import org.springframework.cache.support.NullValue;
 
 /** A call whose method returns a future. That ends for the caller only after the writes of the call. */
 class AsynchronousCall extends MethodCall {
@@ -26,6 +28,9 @@ class AsynchronousCall extends MethodCall {
 
     /** Whether the caller continues before the method has run. */
     boolean leavesThread;
+
+    /** Whether a read that is still under way can become a verified hit. */
+    boolean mayVerifyLater;
 
     /** False while only the caches of other products take part. */
     private boolean isInvolved;
@@ -95,15 +100,57 @@ class AsynchronousCall extends MethodCall {
 
     /** Converts Spring's result. */
     Object toCaller(Object result) {
+        if (!(result instanceof CompletableFuture<?> future)) {
+            return result;
+        }
+        CompletableFuture<Object> ended = future.handle((value, failure) -> takeWrites())
+                .thenCompose(all -> all)
+                .thenCompose(written -> future.<Object>thenApply(value -> value))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(original(Stages.cause(failure))));
+        return completingWithin(null, mayVerify() ? ended.exceptionallyCompose(orVerifiedHit()) : ended);
+    }
+
+    final boolean mayVerify() {
+        return mayVerifyLater || check() != null;
+    }
+
+    /** Returns a function that replaces the failure of a verified method by the content of its hit. Call it on the caller's thread. */
+    final Function<Throwable, CompletableFuture<Object>> orVerifiedHit() {
+        var contents = contentOfHit(Runnable::run);
+        return failure -> {
+            var check = check();
+            var hit = check == null ? null : check.failed(name(), failure);
+            var failed = CompletableFuture.failedFuture(failure);
+            return hit == null ? failed : contents.apply(hit).exceptionallyCompose(noHit -> failed);
+        };
+    }
+
+    /**
+     * Returns a function from the stored value of this call's hit to the content of its result. The content fails if the method must
+     * run in spite of the hit. Call it on the caller's thread.
+     */
+    final Function<Object, CompletableFuture<Object>> contentOfHit(Executor next) {
+        if (!method().mayHaveDecorator() && !method().hasCachePut) {
+            return stored -> CompletableFuture.completedFuture(stored instanceof NullValue ? null : stored);
+        }
+        var hit = new CompletableFuture<Object>();
+        var content = hit.thenComposeAsync(stored -> contentOf(HitReplay.resultOf(this, stored)), withContext(next));
+        return stored -> {
+            hit.complete(stored);
+            return content;
+        };
+    }
+
+    /** Completes with the value of a result of Spring, or with the list of its values. */
+    CompletableFuture<Object> contentOf(@Nullable Object result) {
         return result instanceof CompletableFuture<?> future
-                ? completingWithin(
-                        null,
-                        future.handle((value, failure) -> takeWrites())
-                                .thenCompose(all -> all)
-                                .thenCompose(written -> future)
-                                .exceptionallyCompose(
-                                        failure -> CompletableFuture.failedFuture(original(Stages.cause(failure)))))
-                : result;
+                ? future.thenApply(value -> value)
+                : CompletableFuture.completedFuture(result);
+    }
+
+    /** Keeps the exception of the body from the caller, which gets a hit instead. */
+    final void forgetFailure() {
+        thrown = null;
     }
 
     /** Spring unwraps the exception of a method only while its interceptor runs. */

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,7 +36,20 @@ final class CacheAdvice implements MethodInterceptor {
                 : CachedMethod.HAS_REACTOR
                         ? new ReactiveCall(invocation, source, context)
                         : new AsynchronousCall(invocation, source, context);
-        return call.intercept((MethodInterceptor) source.aspect());
+        try {
+            return call.intercept((MethodInterceptor) source.aspect());
+        } catch (Exception e) {
+            var check = call.check();
+            var hit = check == null ? null : check.failed(call.name(), e);
+            if (hit == null) {
+                throw e;
+            }
+            try {
+                return HitReplay.resultOf(call, hit);
+            } catch (CompletionException noHit) {
+                throw e;
+            }
+        }
     }
 
     /** Surrounds the cache interceptors of a context whose beans exist already. */

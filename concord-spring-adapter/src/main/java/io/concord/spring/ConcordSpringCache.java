@@ -107,6 +107,9 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     protected @Nullable Object lookup(Object key) {
         var call = MethodCall.current();
+        if (call instanceof HitReplay replay) {
+            return replay.stored;
+        }
         Object found = null;
         try {
             found = call == null
@@ -170,8 +173,10 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
             check.compare(name, fresh);
             return fresh;
         } catch (LoadFailure e) {
-            check.failed(name, e);
-            throw e;
+            if (check.failed(name, e) == null) {
+                throw e;
+            }
+            return stored;
         }
     }
 
@@ -190,6 +195,9 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     // Justification: only Spring's interceptor can get null instead of a future. Other callers need no check.
     @SuppressWarnings("NullAway")
     public CompletableFuture<?> retrieve(Object key) {
+        if (MethodCall.current() instanceof HitReplay replay) {
+            return CompletableFuture.completedFuture(toValueWrapper(replay.stored));
+        }
         if (MethodCall.current() == null) {
             unwrapped.check(getName());
         }

@@ -12,8 +12,13 @@ import org.springframework.cache.support.NullValue;
 
 /** A read that {@link CacheSettings#verify} has chosen. If it is a hit, the method runs as after a miss, and its result is compared. */
 final class HitCheck {
+    private static final System.Logger LOG = System.getLogger(HitCheck.class.getName());
     private static final int CAUSES_MAX = 20;
     private static final Pattern ABSENCE = Pattern.compile(".*(NotFound|NoSuchElement|NoResult|EmptyResult).*");
+
+    /** An exhausted pool has a {@code NoSuchElementException} among its causes. */
+    private static final Pattern OUTAGE =
+            Pattern.compile("SQL.*|.*(Connect(ion)?(Failure)?|Timeout|Unavailable|Pool)Exception");
 
     private final MethodCache cache;
     private final Object key;
@@ -70,13 +75,25 @@ final class HitCheck {
                 });
     }
 
-    /** A method often throws because its row is deleted. Any other failure may be an outage, in which the value is precious. */
-    void failed(String method, Throwable failure) {
-        if (Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+    /**
+     * A method often throws because its row is deleted, and that counts as its result. Any other exception may be an outage.
+     *
+     * @return the stored value, which the caller gets instead of the failure; null if the caller gets the failure
+     */
+    @Nullable Object failed(String method, Throwable failure) {
+        var causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
-                .anyMatch(cause ->
-                        ABSENCE.matcher(cause.getClass().getSimpleName()).matches())) {
+                .toList();
+        var names =
+                causes.stream().map(cause -> cause.getClass().getSimpleName()).toList();
+        if (names.stream().anyMatch(ABSENCE.asMatchPredicate())
+                && names.stream().noneMatch(OUTAGE.asMatchPredicate())) {
             compare(method, new Absent());
         }
+        if (causes.stream().anyMatch(cause -> cause instanceof Error || cause instanceof InterruptedException)) {
+            return null;
+        }
+        LOG.log(System.Logger.Level.DEBUG, () -> method + " has failed while a hit was verified", failure);
+        return cached;
     }
 }

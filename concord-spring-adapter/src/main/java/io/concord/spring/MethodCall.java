@@ -440,6 +440,10 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
                 };
     }
 
+    final @Nullable HitCheck check() {
+        return check;
+    }
+
     /** Compares the value of a put if it belongs to a verified hit. Returns whether it does. */
     final boolean verifies(MethodCache cache, Object key, @Nullable Object value) {
         var own = check;

@@ -2,6 +2,7 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.DataAge;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -84,11 +85,36 @@ final class ReactiveCall extends AsynchronousCall {
         var written = Mono.defer(() -> Mono.fromFuture(putBegun.thenCompose(begun -> takeWrites()), true))
                 .then(Mono.empty());
         var cached = bounded(Flux.from(adapter.toPublisher(result)), this, null).doOnEach(signal -> afterPuts());
+        var ended = joined.thenMany(afterRead(cached, declared(adapter)))
+                .onErrorResume(failure -> written.then(Mono.error(original(failure))))
+                .concatWith(written);
         return converted(
-                joined.thenMany(afterRead(cached, declared(adapter)))
-                        .onErrorResume(failure -> written.then(Mono.error(original(failure))))
-                        .concatWith(written),
+                mayVerify() ? verified(ended, declared(adapter).isMultiValue()) : ended,
                 getMethod().getReturnType().isInstance(result) ? adapter : declared(adapter));
+    }
+
+    /** Holds the elements of a verified method back until its end, because the hit replaces all of them after a failure. */
+    private Flux<Object> verified(Flux<Object> result, boolean isMultiValue) {
+        var orHit = orVerifiedHit();
+        return result.switchOnFirst((first, all) ->
+                        check() == null ? all : all.collectList().flatMapIterable(elements -> elements))
+                .onErrorResume(failure -> elementsOf(orHit.apply(failure), isMultiValue));
+    }
+
+    static Flux<Object> elementsOf(CompletableFuture<Object> content, boolean isMultiValue) {
+        return Mono.fromFuture(content, true)
+                .flatMapIterable(value -> isMultiValue && value instanceof Iterable<?> all ? all : List.of(value));
+    }
+
+    @Override
+    CompletableFuture<Object> contentOf(@Nullable Object result) {
+        var adapter = result == null ? null : ADAPTERS.getAdapter(result.getClass());
+        if (adapter == null) {
+            return super.contentOf(result);
+        }
+        var elements = Flux.from(adapter.toPublisher(result));
+        return (adapter.isMultiValue() ? elements.collectList().cast(Object.class) : elements.singleOrEmpty())
+                .toFuture();
     }
 
     private CacheTransaction join(long beganNanos) {

@@ -67,6 +67,7 @@ final class Retrievals {
             return known ? null : call.continueAfter(read);
         }
         call.leaveThread(results, key);
+        call.mayVerifyLater |= cache.verifier != null;
         return call.continueAfter(read.whenCompleteAsync(
                         (found, failure) -> {
                             if (found == null) {
@@ -92,12 +93,21 @@ final class Retrievals {
                 .toCompletableFuture();
         // Only this thread has the caller's context.
         boolean isHit = stored.isDone() && !stored.isCompletedExceptionally() && !hasRun.get();
-        return isHit && check.found(stored.join())
-                ? loader.get().thenApply(fresh -> {
+        if (!isHit || !check.found(stored.join())) {
+            return stored;
+        }
+        return loader.get()
+                .thenApply(fresh -> {
                     check.compare(call.name(), fresh);
                     return fresh;
                 })
-                : stored;
+                .exceptionallyCompose(failure -> {
+                    if (check.failed(call.name(), failure) == null) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    call.forgetFailure();
+                    return stored;
+                });
     }
 
     private CompletionStage<Object> load(

@@ -145,10 +145,10 @@ class VerifyTest {
                         throw new NoSuchElementException();
                     }))
                     .isInstanceOf(NoSuchElementException.class);
-            assertThatThrownBy(() -> shop.plain("down", () -> {
+            assertThat(shop.plain("down", () -> {
                         throw new IllegalStateException(new IOException("no connection"));
                     }))
-                    .hasCauseInstanceOf(IOException.class);
+                    .isInstanceOf(Price.class);
         });
 
         await().until(() -> cache.getWrongHits() == 2);
