@@ -33,7 +33,7 @@ class AsynchronousCall extends MethodCall {
     boolean mayVerifyLater;
 
     /** False while only the caches of other products take part. */
-    private boolean isInvolved;
+    boolean isInvolved;
 
     private volatile @Nullable CacheTransaction joined;
     private CompletableFuture<?> writes = NO_WRITES;
@@ -83,14 +83,23 @@ class AsynchronousCall extends MethodCall {
         try {
             result = super.intercept(interceptor);
         } catch (Throwable e) {
-            // There is no result that could wait for the changes.
-            underWay.join();
-            throw e;
+            return failAfterWrites(e);
         }
         if (result != null && !leavesThread && thrown != null) {
             throw thrown;
         }
         return isInvolved && result != null ? toCaller(result) : result;
+    }
+
+    /** Waits on this thread, because there is no result that could wait for the changes. */
+    Object failAfterWrites(Throwable failure) throws Throwable {
+        underWay.join();
+        throw failure;
+    }
+
+    /** Returns whether this is a suspending function whose thread must not wait for the cluster. */
+    boolean mustSuspend() {
+        return false;
     }
 
     @Override
@@ -159,7 +168,7 @@ class AsynchronousCall extends MethodCall {
     }
 
     @Override
-    public final @Nullable Object proceed() throws Throwable {
+    public @Nullable Object proceed() throws Throwable {
         isInvolved = true;
         settleChanges();
         var result = body();

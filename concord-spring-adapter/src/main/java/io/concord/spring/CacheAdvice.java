@@ -15,6 +15,7 @@ import org.springframework.aop.support.AbstractGenericPointcutAdvisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.core.KotlinDetector;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Takes the place of Spring's cache interceptor in the application's proxies, and runs it within a {@link MethodCall}. */
@@ -31,11 +32,7 @@ final class CacheAdvice implements MethodInterceptor {
     @Override
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
         var source = methods.obtain();
-        var call = !source.isAsynchronous(invocation.getMethod())
-                ? new MethodCall(invocation, source)
-                : CachedMethod.HAS_REACTOR
-                        ? new ReactiveCall(invocation, source, context)
-                        : new AsynchronousCall(invocation, source, context);
+        var call = callOf(invocation, source);
         try {
             return call.intercept((MethodInterceptor) source.aspect());
         } catch (Exception e) {
@@ -50,6 +47,18 @@ final class CacheAdvice implements MethodInterceptor {
                 throw e;
             }
         }
+    }
+
+    private MethodCall callOf(MethodInvocation invocation, CachedMethod.Source source) {
+        if (!source.isAsynchronous(invocation.getMethod())) {
+            return new MethodCall(invocation, source);
+        }
+        if (!CachedMethod.HAS_REACTOR) {
+            return new AsynchronousCall(invocation, source, context);
+        }
+        return KotlinDetector.isSuspendingFunction(invocation.getMethod())
+                ? new SuspendingCall(invocation, source, context)
+                : new ReactiveCall(invocation, source, context);
     }
 
     /** Surrounds the cache interceptors of a context whose beans exist already. */

@@ -110,6 +110,13 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         if (call instanceof HitReplay replay) {
             return replay.stored;
         }
+        if (call instanceof SuspendingCall suspending && suspending.mustSuspend()) {
+            return suspending.lookup(
+                    methods,
+                    key,
+                    writes.continuations(),
+                    failure -> call.source.aspect().getErrorHandler().handleCacheGetError(failure, this, key));
+        }
         Object found = null;
         try {
             found = call == null
@@ -231,6 +238,9 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
      */
     @Override
     public void put(Object key, @Nullable Object value) {
+        if (MethodCall.current() instanceof SuspendingCall call && call.isHit()) {
+            return;
+        }
         writes.send(
                 writes.put(key, value, false),
                 false,

@@ -21,13 +21,21 @@ import reactor.util.context.Context;
  * An asynchronous call where Reactor is present. It is current in the operators that Spring puts between the body of a reactive
  * method and its caller.
  */
-final class ReactiveCall extends AsynchronousCall {
+class ReactiveCall extends AsynchronousCall {
     private static final ReactiveAdapterRegistry ADAPTERS = ReactiveAdapterRegistry.getSharedInstance();
 
     private volatile CompletableFuture<?> putBegun = CompletableFuture.completedFuture(true);
 
     ReactiveCall(MethodInvocation invocation, CachedMethod.Source source, CallerContext context) {
         super(invocation, source, context);
+    }
+
+    @Override
+    final Object failAfterWrites(Throwable failure) throws Throwable {
+        return (Schedulers.isInNonBlockingThread() || mustSuspend())
+                        && !settled().isDone()
+                ? toCaller(Mono.error(failure))
+                : super.failAfterWrites(failure);
     }
 
     /** Spring expects the declared type with {@code sync}. Otherwise it may cast the result to Reactor's types. */
@@ -59,7 +67,7 @@ final class ReactiveCall extends AsynchronousCall {
         });
     }
 
-    private Flux<Object> loading(Flux<Object> body) {
+    final Flux<Object> loading(Flux<Object> body) {
         return storesResult()
                 ? Flux.from(subscriber -> LoadingThreads.during(() -> body.subscribeWith(subscriber)))
                 : body;

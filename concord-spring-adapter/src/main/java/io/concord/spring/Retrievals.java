@@ -152,7 +152,7 @@ final class Retrievals {
                         thread);
         // The first step ends a hit, runs the method, or joins another load.
         var ended = loaded.whenCompleteAsync((stored, failure) -> {}, thread);
-        if (mayWait) {
+        if (mayWait && (call == null || !call.mustSuspend())) {
             thread.runFirst();
         } else {
             thread.runQueued();

@@ -36,6 +36,8 @@ class AdapterArchitectureTest {
                         "org.aopalliance..",
                         "org.reactivestreams..",
                         "reactor..",
+                        "kotlin..",
+                        "kotlinx.coroutines..",
                         "io.concord.jcache",
                         "io.concord.jcache.api",
                         "io.concord.spring")
