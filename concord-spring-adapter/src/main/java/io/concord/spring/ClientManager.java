@@ -61,6 +61,10 @@ final class ClientManager {
         return this;
     }
 
+    boolean isCreating(String name) {
+        return creating.containsKey(name);
+    }
+
     CacheManager manager() {
         return manager;
     }

@@ -6,6 +6,8 @@ import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Outage;
+import io.concord.spi.Suspendable;
+import io.concord.spring.internal.ManagerBeans;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.cache.CacheManager;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -27,6 +30,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.AbstractTransactionSupportingCacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 
 /**
  * A Spring cache manager whose caches are stored in a Concord cluster. Each cache is the namespace of the same name. Caches are
@@ -38,7 +43,11 @@ import org.springframework.cache.transaction.AbstractTransactionSupportingCacheM
  */
 @CachedMethod.Undecorated
 public class ConcordCacheManager extends AbstractTransactionSupportingCacheManager
-        implements DisposableBean, BeanFactoryAware, BeanNameAware, SmartInitializingSingleton {
+        implements DisposableBean,
+                BeanFactoryAware,
+                BeanNameAware,
+                ApplicationContextAware,
+                SmartInitializingSingleton {
     private static final System.Logger LOG = System.getLogger(ConcordCacheManager.class.getName());
 
     private final ConcordCacheManagerBuilder given;
@@ -49,6 +58,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     private @Nullable ClientManager client;
     private @Nullable BeanFactory beans;
     private String beanName = "";
+    private Runnable leaveContext = () -> {};
     private boolean destroyed;
 
     ConcordCacheManager(ConcordCacheManagerBuilder given) {
@@ -105,6 +115,23 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     @Override
     public void setBeanName(String name) {
         this.beanName = name;
+    }
+
+    @Override
+    public void setApplicationContext(ApplicationContext context) {
+        leaveContext = ManagerBeans.add(
+                context,
+                beanName,
+                new ManagerBeans.Member(
+                        this, () -> suspend(opened, getCacheManager()), name -> client().isCreating(name)));
+    }
+
+    /** Sends the last writes, and then suspends the connection. */
+    static Runnable suspend(Map<String, ConcordSpringCache> opened, CacheManager caches) {
+        if (!caches.isClosed()) {
+            flush(opened);
+        }
+        return Suspendable.all(Stream.of(caches));
     }
 
     @Override
@@ -297,6 +324,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
 
     private synchronized void closeClient() {
         destroyed = true;
+        leaveContext.run();
         if (client != null) {
             client.close();
         }

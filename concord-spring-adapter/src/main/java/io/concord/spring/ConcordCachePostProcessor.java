@@ -1,6 +1,7 @@
 package io.concord.spring;
 
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.spring.internal.ManagerBeans;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.cache.jcache.JCacheCacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.core.PriorityOrdered;
 
 /**
@@ -19,11 +22,16 @@ import org.springframework.core.PriorityOrdered;
  * {@link ConcordCacheManager} is a bean itself.
  */
 public final class ConcordCachePostProcessor
-        implements SmartInitializingSingleton, DestructionAwareBeanPostProcessor, PriorityOrdered, BeanFactoryAware {
+        implements SmartInitializingSingleton,
+                DestructionAwareBeanPostProcessor,
+                PriorityOrdered,
+                BeanFactoryAware,
+                ApplicationContextAware {
     /** By the name of the bean. Spring destroys the original bean, not its replacement. */
     private final Map<String, ConcordJCacheManager> replacements = new ConcurrentHashMap<>();
 
     private @Nullable BeanFactory beans;
+    private @Nullable ApplicationContext context;
 
     @Override
     public void setBeanFactory(BeanFactory beans) {
@@ -31,8 +39,14 @@ public final class ConcordCachePostProcessor
     }
 
     @Override
+    public void setApplicationContext(ApplicationContext context) {
+        this.context = context;
+    }
+
+    /** Comes before Sentry's post-processor, whose wrapper hides the class of a manager. */
+    @Override
     public int getOrder() {
-        return LOWEST_PRECEDENCE;
+        return LOWEST_PRECEDENCE - 1;
     }
 
     @Override
@@ -48,6 +62,7 @@ public final class ConcordCachePostProcessor
             manager.setAllowNullValues(given.isAllowNullValues());
             manager.setTransactionAware(given.isTransactionAware());
             replacements.put(name, manager);
+            ManagerBeans.add(context, name, new ManagerBeans.Member(manager, manager::suspend, cache -> false));
             return manager;
         }
         return bean;
@@ -55,6 +70,7 @@ public final class ConcordCachePostProcessor
 
     @Override
     public void afterSingletonsInstantiated() {
+        ManagerBeans.in(beans).ifPresent(ManagerBeans::prepareWrapped);
         if (beans instanceof ConfigurableBeanFactory all) {
             replacements.values().forEach(manager -> DatabaseWork.prepare(all, manager::caches));
         }

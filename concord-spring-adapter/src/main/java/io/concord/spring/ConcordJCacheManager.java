@@ -43,6 +43,10 @@ public class ConcordJCacheManager extends JCacheCacheManager {
         return Objects.requireNonNull(getCacheManager()).unwrap(ConcordCaches.class);
     }
 
+    Runnable suspend() {
+        return ConcordCacheManager.suspend(opened, caches());
+    }
+
     void flush() {
         ConcordCacheManager.flush(opened);
     }

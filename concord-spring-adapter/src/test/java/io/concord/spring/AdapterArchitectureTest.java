@@ -40,6 +40,8 @@ class AdapterArchitectureTest {
                         "kotlinx.coroutines..",
                         "io.concord.jcache",
                         "io.concord.jcache.api",
+                        "io.concord.spi",
+                        "io.concord.spring.internal",
                         "io.concord.spring")
                 .check(ADAPTER);
     }

@@ -20,6 +20,8 @@ import io.concord.jcache.operation.CallerThread;
 import io.concord.jcache.result.EvictionRetries;
 import io.concord.jcache.setup.SetupResolver;
 import io.concord.spi.EmbeddedLink;
+import io.concord.spi.Suspendable;
+import io.concord.transport.HttpStoreConnection;
 import java.lang.ref.WeakReference;
 import java.net.URI;
 import java.time.Duration;
@@ -46,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Creating a cache does not wait for the cluster, so the first operation finds a missing permission. Only a cache with
  * listeners in its configuration waits for its watch.
  */
-final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
+final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, Suspendable {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final EvictionRetries evictionRetries = new EvictionRetries();
@@ -290,6 +292,26 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client {
             var read = environment.connection().read(new BatchOperation.Contains(PING, false));
             read.handle((reply, failure) -> true).toCompletableFuture().join();
         }
+    }
+
+    /** Leaves first, so that no writer waits for this instance. Local values stay, and catch up before their next hit. */
+    @Override
+    public Runnable suspend() {
+        if (!(environment.connection() instanceof HttpStoreConnection http) || !http.isActive()) {
+            return () -> {};
+        }
+        localCaches.leave();
+        factory.borrower().close();
+        var reconnect = http.suspend();
+        return () -> {
+            // Each process that is restored from a checkpoint is another instance.
+            var instance = http.identify(properties.getProperty(APPLICATION, ""));
+            reporter.ifPresent(reports -> reports.continueAs(instance));
+            localCaches.rename();
+            factory.borrower().reopen();
+            forgetNearEntries();
+            reconnect.run();
+        };
     }
 
     void reportTo(Reporter given) {

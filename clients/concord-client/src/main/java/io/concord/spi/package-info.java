@@ -1,5 +1,5 @@
 /**
- * The interfaces by which the lower layers of the client call code above them: an embedded store, or the supplier of a token.
+ * The types between the client and Concord's other parts: an embedded store, the supplier of a token, and the life cycle of a framework.
  * Applications do not use them directly, and they may change with each version.
  */
 @NullMarked

@@ -54,7 +54,9 @@ final class HttpExchange implements Exchange, AutoCloseable {
     private final HostNames names;
     private final Map<Object, Runnable> underWay = new ConcurrentHashMap<>();
     private final Set<String> answering = ConcurrentHashMap.newKeySet();
-    private final HttpClientExecutor end;
+    private final HttpClient.Builder clients;
+    private volatile HttpClientExecutor end;
+    private volatile boolean isSuspended;
     private volatile @Nullable HttpClient client;
 
     HttpExchange(TransportSettings settings, Optional<SSLContext> tls, HostNames names, ClientThreads threads) {
@@ -62,10 +64,8 @@ final class HttpExchange implements Exchange, AutoCloseable {
         this.aside = threads.callbacks();
         this.names = names;
         this.end = new HttpClientExecutor(threads.callbacks());
-        this.client = HttpClients.builder(settings.connectTimeout(), tls)
-                .proxy(names.proxies())
-                .executor(end)
-                .build();
+        this.clients = HttpClients.builder(settings.connectTimeout(), tls).proxy(names.proxies());
+        this.client = clients.executor(end).build();
     }
 
     @Override
@@ -122,7 +122,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
     /** If the connection to an endpoint breaks before its first answer, finds out on another thread whether it requires TLS. */
     private CompletableFuture<Answer> notServed(Throwable failure, URI endpoint) {
         var kind = TransportFailure.of(failure);
-        return kind != TransportFailure.BROKEN || answering.contains(endpoint.getAuthority())
+        return kind != TransportFailure.BROKEN || isSuspended || answering.contains(endpoint.getAuthority())
                 ? CompletableFuture.completedFuture(Reasons.notServed(kind, failure, endpoint))
                 : CompletableFuture.supplyAsync(
                         () -> Reasons.notServed(TransportFailure.of(failure, endpoint), failure, endpoint), aside);
@@ -134,7 +134,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
         return answer(send(request, timeoutNanos, BoundedBody.PROBLEM_BYTES_MAX), AnswerReader::readOther, endpoint);
     }
 
-    /** Returns the HTTP client, for requests that stay open, such as watches; null after {@link #close}. */
+    /** Returns the HTTP client, for requests that stay open, such as watches; null while suspended, and after {@link #close}. */
     @Nullable HttpClient client() {
         return client;
     }
@@ -157,12 +157,48 @@ final class HttpExchange implements Exchange, AutoCloseable {
     /** Fails the requests in flight and closes all connections. Does not wait for that. */
     @Override
     public void close() {
-        var ended = client;
-        client = null;
+        HttpClient ended;
+        synchronized (this) {
+            ended = client;
+            client = null;
+            isSuspended = false;
+        }
         underWay.values().forEach(Runnable::run);
         if (ended != null) {
             end.of(ended);
         }
+    }
+
+    /**
+     * Like {@link #close}, but waits, and lasts only until {@link #resume}.
+     *
+     * @param endOthers ends the streams and standing connections, once no new ones can open
+     */
+    void suspend(Runnable endOthers) {
+        HttpClient ended;
+        synchronized (this) {
+            ended = client;
+            if (ended == null) {
+                return;
+            }
+            isSuspended = true;
+            client = null;
+        }
+        endOthers.run();
+        underWay.values().forEach(Runnable::run);
+        end.awaitEndOf(ended);
+    }
+
+    synchronized void resume() {
+        if (isSuspended) {
+            end = new HttpClientExecutor(aside);
+            client = clients.executor(end).build();
+            isSuspended = false;
+        }
+    }
+
+    boolean isSuspended() {
+        return isSuspended;
     }
 
     /** Sends a request that only one cluster may carry out. Cancelling the result ends the request. */
@@ -180,7 +216,8 @@ final class HttpExchange implements Exchange, AutoCloseable {
     private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request, long timeoutNanos, long answerBytesMax) {
         var http = client;
         if (http == null) {
-            return CompletableFuture.failedFuture(new IllegalArgumentException("the connection is closed"));
+            return CompletableFuture.failedFuture(new IllegalArgumentException(
+                    isSuspended ? "the application is stopped" : "the connection is closed"));
         }
         var known = lookUp(request);
         // A separate future, so that the timeout holds even if the JDK's client takes long to give up a request.
@@ -192,6 +229,9 @@ final class HttpExchange implements Exchange, AutoCloseable {
             timeout.run();
             underWay.remove(underWayKey);
         });
+        if (!http.equals(client)) {
+            giveUp(known, answered);
+        }
         return answered;
     }
 

@@ -12,6 +12,7 @@ import io.concord.jcache.local.Subscription;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.EmbeddedAddress;
 import io.concord.spi.EmbeddedLink;
+import io.concord.spi.Suspendable;
 import io.concord.transport.http.HostNames;
 import io.concord.transport.http.Tls;
 import io.concord.transport.runtime.ClientThreads;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * A connection to a cluster over HTTP and WebSockets. It sends nothing before the first operation, so opening it never waits for
  * the cluster.
  */
-public final class HttpStoreConnection implements StoreConnection {
+public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private final RequestIds requestIds = new RequestIds();
     private final StampLine stamps = new StampLine();
     private final Duration timeout;
@@ -366,6 +367,29 @@ public final class HttpStoreConnection implements StoreConnection {
                 })
                 .start();
         return stream;
+    }
+
+    /** Returns false while the connection is suspended, and after its end. */
+    public boolean isActive() {
+        return http.client() != null;
+    }
+
+    @Override
+    public Runnable suspend() {
+        if (!isActive()) {
+            return () -> {};
+        }
+        tokens.setSuspended(true);
+        http.suspend(() -> {
+            watches.forEach(WatchStream::endStream);
+            standing.ifPresent(StandingExchange::disconnectAll);
+        });
+        return () -> {
+            requestIds.renew();
+            tokens.setSuspended(false);
+            http.resume();
+            watches.forEach(WatchStream::endStream);
+        };
     }
 
     @Override

@@ -9,13 +9,18 @@ import java.util.concurrent.atomic.AtomicLong;
 final class RequestIds {
     private static final int RANDOM_BYTES = 16;
 
-    private final String prefix;
+    private volatile String prefix = randomPrefix();
     private final AtomicLong last = new AtomicLong();
 
-    RequestIds() {
+    /** Several processes can be restored from one checkpoint. With equal ids, the cluster would take their writes for retries. */
+    void renew() {
+        prefix = randomPrefix();
+    }
+
+    private static String randomPrefix() {
         var bytes = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(bytes);
-        prefix = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes) + ".";
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes) + ".";
     }
 
     RequestId next() {

@@ -125,6 +125,10 @@ final class StandingExchange implements Exchange, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        disconnectAll();
+    }
+
+    void disconnectAll() {
         lines.values().forEach(line -> line.close("the connection is closed"));
         leaving.forEach(connection -> connection.end("the connection is closed"));
     }
@@ -263,6 +267,7 @@ final class StandingExchange implements Exchange, AutoCloseable {
         /** Returns the connection to open, if one is due. */
         private synchronized Optional<StandingConnection> next(Optional<String> token) {
             if (closed
+                    || http.isSuspended()
                     || connection != null
                     || opening != null
                     || environment.nanoTime().getAsLong() - restsUntilNanos < 0) {

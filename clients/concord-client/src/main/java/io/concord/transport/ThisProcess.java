@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.ThreadLocalRandom;
+import java.security.SecureRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ final class ThisProcess {
     /** @param application the name that a framework knows; may be empty */
     static ClientInstance newInstance(String application) {
         return new ClientInstance(
-                Long.toHexString(ThreadLocalRandom.current().nextLong()),
+                Long.toHexString(new SecureRandom().nextLong()),
                 first(
                         application,
                         System.getProperty("spring.application.name"),

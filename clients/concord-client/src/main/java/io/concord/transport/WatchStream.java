@@ -127,7 +127,8 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         endStream();
     }
 
-    private void endStream() {
+    /** Ends the present stream or pause. The next stream continues without loss. */
+    void endStream() {
         endOfPause.release();
         var request = opening;
         if (request != null) {
@@ -160,8 +161,8 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
         var sent =
                 HttpExchange.begin(exchange.lookUp(request), http, request, HttpResponse.BodyHandlers.ofInputStream());
         opening = sent;
-        if (isClosed()) {
-            close();
+        if (isClosed() || !http.equals(exchange.client())) {
+            endStream();
         }
         var end = liveness.depend(uri, () -> abort(sent));
         try {
@@ -247,7 +248,7 @@ final class WatchStream implements StoreConnection.Subscription, Runnable {
     /** Moves to the next endpoint after a failure. Logs one warning for an outage, when all endpoints have failed. */
     private void failed(String why) {
         failures++;
-        if (isClosed()) {
+        if (isClosed() || exchange.isSuspended()) {
             return;
         }
         liveness.doubt(endpoints.get(endpoint));

@@ -14,12 +14,14 @@ import io.concord.client.config.ConfigChange;
 import io.concord.client.config.ConfigListener;
 import io.concord.client.config.StoredConfig;
 import io.concord.core.flags.SharedRules;
+import io.concord.spi.Suspendable;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * OpenFeatureAPI.getInstance().setProviderAndWait(new ConcordProvider());
  * }</pre>
  */
-public final class ConcordProvider extends EventProvider {
+public final class ConcordProvider extends EventProvider implements Suspendable {
     /** The prefix of the flags, to which {@code concord flag set} writes. */
     public static final String PREFIX = "flags/";
 
@@ -105,6 +107,12 @@ public final class ConcordProvider extends EventProvider {
         }
         close();
         super.shutdown();
+    }
+
+    /** Closes the sockets while a Spring context is stopped. For Concord's own modules, not for applications. */
+    @Override
+    public Runnable suspend() {
+        return Suspendable.all(Stream.ofNullable(config));
     }
 
     private void close() {

@@ -66,6 +66,7 @@ final class JavaApi {
             "io.concord.spi",
             "io.concord.spring.boot.internal.config",
             "io.concord.spring.boot.internal.refresh",
+            "io.concord.spring.internal",
             "io.concord.transport",
             "io.concord.transport.http",
             "io.concord.transport.runtime",

@@ -5,6 +5,7 @@ import io.concord.client.ConcordBuilder;
 import io.concord.client.ConcordException;
 import io.concord.client.Entry;
 import io.concord.core.format.Utf8;
+import io.concord.spi.Suspendable;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The file is written only if a setting names a directory, because it can contain secrets. Every two seconds, a read shows
  * whether the cluster is available.
  */
-public final class StoredConfig implements AutoCloseable {
+public final class StoredConfig implements AutoCloseable, Suspendable {
     private static final System.Logger LOG = System.getLogger(StoredConfig.class.getName());
 
     /** The default pause between two checks of whether the cluster answers. */
@@ -133,6 +134,12 @@ public final class StoredConfig implements AutoCloseable {
     /** Adds a listener for all later changes. */
     public void addListener(ConfigListener listener) {
         listeners.add(listener);
+    }
+
+    /** Closes the sockets while a Spring context is stopped. For Concord's own modules, not for applications. */
+    @Override
+    public Runnable suspend() {
+        return ((Suspendable) concord).suspend();
     }
 
     /** Ends the connection. The entries and the saved copy stay as they are. Idempotent. */

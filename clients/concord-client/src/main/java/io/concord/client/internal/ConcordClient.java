@@ -26,6 +26,7 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.settings.ClientSettings;
 import io.concord.spi.EmbeddedLink;
+import io.concord.spi.Suspendable;
 import io.concord.transport.ClusterState;
 import io.concord.transport.HttpStoreConnection;
 import java.util.Objects;
@@ -34,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A client with its connection, and with the leases, watches and registrations that it keeps alive. */
-public final class ConcordClient implements Concord, EmbeddedLink.Client {
+public final class ConcordClient implements Concord, EmbeddedLink.Client, Suspendable {
     private final Calls calls;
     private final Coordinator coordinator;
     private final Entries<String> entries;
@@ -122,6 +123,11 @@ public final class ConcordClient implements Concord, EmbeddedLink.Client {
             case UNAVAILABLE -> ConnectionState.UNAVAILABLE;
             case REFUSES_TOKEN -> ConnectionState.TOKEN_REFUSED;
         };
+    }
+
+    @Override
+    public Runnable suspend() {
+        return calls.connection().suspend();
     }
 
     @Override

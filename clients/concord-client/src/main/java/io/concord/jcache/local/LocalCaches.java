@@ -170,13 +170,27 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         }
     }
 
-    /** Leaves. Waits until the cluster knows it, but no longer than writers would wait otherwise. */
+    /** Ends the lease, and lets the next call join under a new name. */
+    public void rename() {
+        subscriber.step(now -> subscriber.state().rename(connection.newClientName()));
+    }
+
     @Override
     public void close() {
+        leave(() -> List.copyOf(subscriber.reader.caches()).forEach(subscriber.reader::close));
+        outbox.close();
+    }
+
+    /** Leaves until the next call. Waits until the cluster knows it, but no longer than writers would wait otherwise. */
+    public void leave() {
+        leave(() -> {});
+    }
+
+    private void leave(Runnable underLock) {
         notifier.close();
         var ended = outbox.flush();
         subscriber.step(now -> {
-            List.copyOf(subscriber.reader.caches()).forEach(subscriber.reader::close);
+            underLock.run();
             subscriber.state().leave();
         });
         catchUp.ended()
@@ -185,6 +199,5 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
                 .toCompletableFuture()
                 .completeOnTimeout(false, Subscribe.LEASE_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
-        outbox.close();
     }
 }

@@ -49,7 +49,7 @@ final class SubscriberState {
     /** The open caches that have not joined. */
     final Set<LocalCache> unjoined;
 
-    private final String client;
+    private String client;
     private final NewsReader reader;
     private final Set<SubscriberSafeguard> safeguards;
     private final SlowClientBackoff backoff;
@@ -166,6 +166,11 @@ final class SubscriberState {
         lease = null;
         renewal = null;
         waiting = null;
+    }
+
+    void rename(String name) {
+        leave();
+        client = name;
     }
 
     @Nullable Subscribe nextFarewell() {

@@ -57,13 +57,13 @@ public final class Reporter implements AutoCloseable {
         }
     }
 
-    private final ClientInstance instance;
     private final ReportChannel channel;
     private final List<Source> sources = new CopyOnWriteArrayList<>();
 
     // Guarded by this.
     private final Queue<InstanceReport.Cache> news = new ArrayDeque<>();
     private final Queue<Answer> answers = new ArrayDeque<>();
+    private ClientInstance instance;
     private List<Question> asked = List.of();
     private @Nullable String unconfirmed;
     private CompletableFuture<?> sending = CompletableFuture.completedFuture(true);
@@ -86,6 +86,12 @@ public final class Reporter implements AutoCloseable {
             running = true;
             channel.after(SOON_MILLIS, this::report);
         }
+    }
+
+    /** Sends the later reports for another instance. */
+    public synchronized void continueAs(ClientInstance next) {
+        instance = next;
+        refreshAtNanos = System.nanoTime();
     }
 
     private void report() {

@@ -70,6 +70,14 @@ public final class Borrower implements AutoCloseable {
                 .join();
     }
 
+    /** Borrows again after {@link #close}, under a new name. */
+    public void reopen() {
+        step(now -> {
+            state.forgetCluster(connection.newClientName(), now);
+            state.resume(now);
+        });
+    }
+
     private void step(LongConsumer event) {
         var sends = new ArrayList<Runnable>();
         synchronized (this) {

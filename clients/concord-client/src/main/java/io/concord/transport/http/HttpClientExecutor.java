@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.net.http.HttpClient;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpClientExecutor implements Executor {
     private static final System.Logger LOG = System.getLogger(HttpClientExecutor.class.getName());
+    private static final long END_MILLIS_MAX = 2_000;
     private static final @Nullable Method SHUTDOWN_NOW = shutdownNow();
 
     private final Executor threads;
@@ -47,17 +49,31 @@ public final class HttpClientExecutor implements Executor {
         } else if (thread != null) {
             thread.interrupt();
         } else {
-            interruptByName(client);
+            byName(client).forEach(Thread::interrupt);
+        }
+    }
+
+    /** Like {@link #of}, but waits until the selector thread has closed its files, at most two seconds. */
+    public void awaitEndOf(HttpClient client) {
+        var known = selector;
+        var ending = known == null ? byName(client) : List.of(known);
+        of(client);
+        try {
+            for (var thread : ending) {
+                thread.join(END_MILLIS_MAX);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
     /** Finds the thread of a client that was never used. Its name has the number that the client's text ends with. */
-    private void interruptByName(HttpClient client) {
+    private List<Thread> byName(HttpClient client) {
         var name = client.toString().replaceFirst(".*\\((\\d+)\\)$", "HttpClient-$1-SelectorManager");
         var all = new Thread[2 * group.activeCount() + 1];
-        Arrays.stream(all, 0, group.enumerate(all))
+        return Arrays.stream(all, 0, group.enumerate(all))
                 .filter(thread -> thread.getName().equals(name))
-                .forEach(Thread::interrupt);
+                .toList();
     }
 
     private static boolean isSelector(Thread thread) {

@@ -92,6 +92,11 @@ public final class ExpiryWatch implements TokenSource {
     }
 
     @Override
+    public void setSuspended(boolean suspended) {
+        source.setSuspended(suspended);
+    }
+
+    @Override
     public void close() {
         source.close();
     }

@@ -42,6 +42,8 @@ public final class RenewedToken implements TokenSource {
     private @Nullable CompletableFuture<Void> waiting;
     private Runnable cancelNext = () -> {};
     private boolean isAsking;
+    private boolean isSuspended;
+    private boolean isDue;
     private boolean closed;
 
     /** @param patience how long callers wait for the provider */
@@ -94,6 +96,14 @@ public final class RenewedToken implements TokenSource {
     }
 
     @Override
+    public synchronized void setSuspended(boolean suspended) {
+        isSuspended = suspended;
+        if (isDue) {
+            ask();
+        }
+    }
+
+    @Override
     public synchronized void close() {
         closed = true;
         failure = new NoTokenException("the connection is closed");
@@ -127,7 +137,8 @@ public final class RenewedToken implements TokenSource {
     }
 
     private synchronized void ask() {
-        if (!isAsking && !closed) {
+        isDue = isSuspended;
+        if (!isAsking && !closed && !isSuspended) {
             isAsking = true;
             cancelNext.run();
             long askedNanos = now();

@@ -18,6 +18,9 @@ public interface TokenSource {
      */
     boolean renew(Optional<String> rejected);
 
+    /** Stops or continues the requests to an identity provider. */
+    default void setSuspended(boolean suspended) {}
+
     /** Ends any work in the background. */
     default void close() {}
 

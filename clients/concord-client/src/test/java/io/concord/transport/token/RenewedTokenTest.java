@@ -48,6 +48,18 @@ class RenewedTokenTest {
     }
 
     @Test
+    void a_suspended_client_renews_its_token_only_afterwards() {
+        tokens.current().join();
+
+        tokens.setSuspended(true);
+        pass(1000);
+        assertThat(requests).isOne();
+        tokens.setSuspended(false);
+
+        assertThat(tokens.current()).isCompletedWithValue(Optional.of("token-2"));
+    }
+
+    @Test
     void a_renewal_that_hangs_delays_no_caller() {
         tokens.current().join();
         provider = CompletableFuture::new;

@@ -18,6 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClas
 import org.springframework.boot.cache.autoconfigure.JCachePropertiesCustomizer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -65,6 +66,11 @@ public final class ConcordConnectionAutoConfiguration {
                 UnknownSettings.in(environment),
                 environment.resolvePlaceholders("${spring.application.name:}"),
                 StoreOfTest.settings(Binder.get(environment)));
+    }
+
+    @Bean
+    ClientLifeCycle concordClientLifeCycle(ConfigurableApplicationContext context) {
+        return new ClientLifeCycle(context);
     }
 
     /** A new builder for each bean that needs one, for libraries that open a connection of their own. */

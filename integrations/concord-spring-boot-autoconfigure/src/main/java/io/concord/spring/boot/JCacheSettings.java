@@ -2,6 +2,9 @@ package io.concord.spring.boot;
 
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.spi.Suspendable;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -16,7 +19,7 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
 
 /** Applies {@code concord.cache} to JCache managers without Concord's Spring manager, and logs the settings that reach no cache. */
-final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
+final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton, Suspendable {
     private static final System.Logger LOG = System.getLogger(JCacheSettings.class.getName());
     private static final String BOOTS_MANAGER = "jCacheCacheManager";
     private static final Pattern OF_JCACHE = Pattern.compile(
@@ -24,6 +27,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
 
     private final Environment environment;
     private final BeanFactory beans;
+    private final List<ConcordCaches> configured = new CopyOnWriteArrayList<>();
     private volatile @Nullable ConcordCaches manager;
 
     JCacheSettings(Environment environment, BeanFactory beans) {
@@ -47,6 +51,13 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
     void configure(ConcordCaches caches) {
         ConcordCacheProperties.in(environment).configure(caches);
         manager = caches;
+        configured.add(caches);
+    }
+
+    /** Covers the managers that were opened for Hibernate, which are no beans. */
+    @Override
+    public Runnable suspend() {
+        return Suspendable.all(configured.stream());
     }
 
     @Override

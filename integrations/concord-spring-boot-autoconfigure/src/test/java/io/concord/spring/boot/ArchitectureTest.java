@@ -37,7 +37,9 @@ class ArchitectureTest {
                                 "io.concord.client.config",
                                 "io.concord.jcache",
                                 "io.concord.jcache.api",
+                                "io.concord.spi",
                                 "io.concord.spring",
+                                "io.concord.spring.internal",
                                 "io.concord.spring.boot..")
                         // Applications get this exception from Concord.connect().
                         .or(type(IllegalSettingsException.class))

@@ -2,6 +2,7 @@ package io.concord.spring.boot.internal.config;
 
 import io.concord.client.config.ConfigChange;
 import io.concord.client.config.ConfigListener;
+import io.concord.spi.Suspendable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ import org.springframework.util.ClassUtils;
  * The configurations that an application has imported. It applies their commits one after the other, and only once all beans exist.
  * They stay open when Spring Cloud Context imports them again for a refresh.
  */
-public final class ImportedConfigs implements AutoCloseable {
+public final class ImportedConfigs implements AutoCloseable, Suspendable {
     private static final String BEAN = "concordConfigs";
     private static final boolean CAN_DECRYPT = isPresent("org.springframework.security.crypto.encrypt.TextEncryptor")
             && isPresent("org.springframework.cloud.bootstrap.encrypt.AbstractEnvironmentDecrypt");
@@ -218,6 +219,11 @@ public final class ImportedConfigs implements AutoCloseable {
                 .collect(Collectors.toMap(
                         prefix -> prefix.config().prefix(),
                         prefix -> Map.of("revision", prefix.config().revision(), "stale", prefix.isStale())));
+    }
+
+    @Override
+    public Runnable suspend() {
+        return Suspendable.all(byPrefix.values().stream().map(ImportedPrefix::config));
     }
 
     /** Takes no lock, because a refresh can be waiting for the context that closes. */
