@@ -1,9 +1,9 @@
 package io.concord.jdbc;
 
-import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.ConcordCacheManagerBuilder;
 import io.concord.spring.boot.ConcordAutoConfiguration;
 import io.concord.spring.boot.ConcordCacheManagerBuilderCustomizer;
+import io.concord.spring.boot.internal.cache.Managers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import javax.sql.DataSource;
@@ -53,8 +53,7 @@ public final class ConcordDatabaseAutoConfiguration {
     @Bean
     static ObservedDataSources concordObservedDataSources(Environment environment, BeanFactory beans) {
         var settings = ConcordDatabaseProperties.in(environment);
-        var database =
-                new Database(() -> beans.getBean(ConcordCacheManager.class).tableChanges(), settings.lag());
+        var database = new Database(() -> beans.getBean(Managers.class).real().tableChanges(), settings.lag());
         return new ObservedDataSources(new Follower(database, new TableLists(database, settings.tables())));
     }
 

@@ -64,6 +64,7 @@ final class JavaApi {
             "io.concord.jcache.setup",
             "io.concord.settings",
             "io.concord.spi",
+            "io.concord.spring.boot.internal.cache",
             "io.concord.spring.boot.internal.config",
             "io.concord.spring.boot.internal.refresh",
             "io.concord.spring.internal",

@@ -3,11 +3,13 @@ package io.concord.spring.boot;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.boot.internal.cache.Managers;
 import java.lang.System.Logger.Level;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.cache.CacheManager;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -34,9 +36,8 @@ final class Boot3HealthAutoConfiguration {
     @ConditionalOnMissingBean(name = {"concordHealthIndicator", "concordHealthContributor"})
     static class OfAdapter {
         @Bean
-        Boot3.Implementation concordHealthContributor(BeanFactory beans) {
-            return indicator(
-                    beans, () -> beans.getBean(ConcordCacheManager.class).getCacheManager());
+        Boot3.Implementation concordHealthContributor(ConfigurableListableBeanFactory beans) {
+            return indicator(beans, () -> Managers.unique(beans).map(ConcordCacheManager::getCacheManager));
         }
     }
 
@@ -49,25 +50,26 @@ final class Boot3HealthAutoConfiguration {
     @Conditional(OnConcordProvider.class)
     static class OfJCache {
         @Bean
-        Boot3.Implementation concordHealthContributor(BeanFactory beans) {
-            return indicator(beans, () -> beans.getBean(CacheManager.class));
+        Boot3.Implementation concordHealthContributor(ConfigurableListableBeanFactory beans) {
+            return indicator(beans, () -> Optional.of(beans.getBean(CacheManager.class)));
         }
     }
 
     /** Looks up the other beans at each check, because Spring creates a factory bean before its post-processors. */
-    private static Boot3.Implementation indicator(BeanFactory beans, Supplier<CacheManager> manager) {
+    private static Boot3.Implementation indicator(
+            ConfigurableListableBeanFactory beans, Supplier<Optional<CacheManager>> manager) {
         return new Boot3.Implementation(Boot3.type(Boot3.HEALTH_INDICATOR), arguments -> {
-            var builder = check(manager.get(), beans);
+            var builder = manager.get().map(found -> check(found, beans)).orElseGet(() -> builder("unknown"));
             return Boot3.call(builder.getClass(), builder, "build");
         });
     }
 
-    private static Object check(CacheManager manager, BeanFactory beans) {
+    private static Object check(CacheManager manager, ConfigurableListableBeanFactory beans) {
         if (!(manager.getCachingProvider() instanceof ConcordCachingProvider)) {
             return builder("unknown");
         }
         var caches = manager.unwrap(ConcordCaches.class);
-        var spring = beans.getBeanProvider(ConcordCacheManager.class).getIfUnique();
+        var spring = Managers.unique(beans).orElse(null);
         var ping = ClusterPing.of(
                 caches,
                 beans.getBean(ConcordHealthProperties.class).timeout(),

@@ -2,8 +2,10 @@ package io.concord.spring.boot;
 
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.ConcordCacheManagerBuilder;
+import io.concord.spring.boot.internal.cache.Managers;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -75,11 +77,21 @@ public final class ConcordAutoConfiguration {
         return cacheManager(builder, builderCustomizers, customizers);
     }
 
+    @Bean
+    Managers concordManagers(
+            ConfigurableListableBeanFactory beans,
+            ObjectProvider<ConcordCacheManagerBuilderCustomizer> builderCustomizers,
+            ObjectProvider<BootCustomizers> customizers) {
+        return new Managers(
+                beans,
+                () -> cacheManager(beans.getBean(ConcordCacheManagerBuilder.class), builderCustomizers, customizers));
+    }
+
     /** The manager behind Spring's caches, which closes it. */
     @Bean(destroyMethod = "")
     @Lazy
     @ConditionalOnMissingBean
-    javax.cache.CacheManager concordJCacheManager(ConcordCacheManager manager) {
-        return manager.getCacheManager();
+    javax.cache.CacheManager concordJCacheManager(Managers managers) {
+        return managers.real().getCacheManager();
     }
 }

@@ -10,6 +10,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -127,6 +128,11 @@ public final class ConcordConnectionAutoConfiguration {
         @ConditionalOnMissingBean
         static ConcordCachePostProcessor concordCachePostProcessor() {
             return new ConcordCachePostProcessor();
+        }
+
+        @Bean
+        static InjectableManagers concordInjectableManagers(ConfigurableListableBeanFactory beans) {
+            return new InjectableManagers(beans);
         }
 
         @Bean

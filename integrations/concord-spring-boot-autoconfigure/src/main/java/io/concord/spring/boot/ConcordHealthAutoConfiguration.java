@@ -3,7 +3,9 @@ package io.concord.spring.boot;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.boot.internal.cache.Managers;
 import javax.cache.CacheManager;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -36,11 +38,13 @@ public final class ConcordHealthAutoConfiguration {
     static class OfAdapter {
         @Bean
         ConcordHealthIndicator concordHealthContributor(
-                ConcordCacheManager manager, ConcordHealthProperties properties) {
-            return new ConcordHealthIndicator(
-                    manager.getCacheManager().unwrap(ConcordCaches.class),
-                    properties.timeout(),
-                    manager::worksWithoutCluster);
+                ConfigurableListableBeanFactory beans, ConcordHealthProperties properties) {
+            return Managers.unique(beans)
+                    .map(manager -> new ConcordHealthIndicator(
+                            manager.getCacheManager().unwrap(ConcordCaches.class),
+                            properties.timeout(),
+                            manager::worksWithoutCluster))
+                    .orElseGet(() -> new ConcordHealthIndicator(null, properties.timeout(), () -> true));
         }
     }
 

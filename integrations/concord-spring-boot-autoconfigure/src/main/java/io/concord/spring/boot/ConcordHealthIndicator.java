@@ -3,6 +3,7 @@ package io.concord.spring.boot;
 import io.concord.jcache.api.ConcordCaches;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
@@ -12,7 +13,7 @@ import org.springframework.boot.health.contributor.Health;
  * cluster}.
  */
 public class ConcordHealthIndicator extends AbstractHealthIndicator {
-    private final ConcordCaches caches;
+    private final @Nullable ConcordCaches caches;
     private final Duration wait;
     private final BooleanSupplier optional;
 
@@ -20,7 +21,8 @@ public class ConcordHealthIndicator extends AbstractHealthIndicator {
         this(caches, wait, caches::worksWithoutCluster);
     }
 
-    ConcordHealthIndicator(ConcordCaches caches, Duration wait, BooleanSupplier optional) {
+    /** @param caches null if a test has replaced the manager */
+    ConcordHealthIndicator(@Nullable ConcordCaches caches, Duration wait, BooleanSupplier optional) {
         super(ClusterPing.FAILED);
         this.optional = optional;
         this.caches = caches;
@@ -29,6 +31,10 @@ public class ConcordHealthIndicator extends AbstractHealthIndicator {
 
     @Override
     protected void doHealthCheck(Health.Builder builder) throws Exception {
+        if (caches == null) {
+            builder.unknown();
+            return;
+        }
         var ping = ClusterPing.of(caches, wait, optional.getAsBoolean());
         if (ping.cause() != null) {
             builder.down(ping.cause());

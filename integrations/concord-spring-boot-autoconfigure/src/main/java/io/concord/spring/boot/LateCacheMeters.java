@@ -3,13 +3,13 @@ package io.concord.spring.boot;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.ConcordJCacheManager;
 import io.concord.spring.ConcordSpringCache;
+import io.concord.spring.boot.internal.cache.Managers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.cache.jcache.JCacheCacheManager;
 
 /** Binds the meters of caches that are created on first use. Boot binds only those of the caches that it finds at startup. */
 final class LateCacheMeters implements SmartInitializingSingleton {
@@ -24,11 +24,19 @@ final class LateCacheMeters implements SmartInitializingSingleton {
 
     @Override
     public void afterSingletonsInstantiated() {
-        beans.getBeansOfType(ConcordCacheManager.class, false, true)
-                .forEach((beanName, manager) -> follow(manager, managerTag(beanName)));
-        beans.getBeansOfType(JCacheCacheManager.class, false, true).forEach((beanName, manager) -> {
-            if (manager instanceof ConcordJCacheManager own) {
-                own.getConcordCaches().forEach(cache -> bindOwnCounters(cache, managerTag(beanName)));
+        Managers.all(beans).forEach((beanName, member) -> {
+            var tag = managerTag(beanName);
+            if (member.manager() instanceof ConcordCacheManager manager && beans.containsBean(beanName)) {
+                follow(manager, tag);
+            } else if (member.manager() instanceof ConcordJCacheManager manager) {
+                // Boot has no meters for the caches of a wrapper.
+                manager.getConcordCaches().forEach(cache -> {
+                    if (hasMeters(cache, tag)) {
+                        bindOwnCounters(cache, tag);
+                    } else {
+                        binder.accept(cache, tag);
+                    }
+                });
             }
         });
     }

@@ -6,12 +6,14 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -37,7 +39,13 @@ final class OnManagerWanted extends AnyNestedCondition {
     static final class OnInjection extends SpringBootCondition {
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            var beans = Objects.requireNonNull(context.getBeanFactory());
+            return injector(Objects.requireNonNull(context.getBeanFactory()))
+                    .map(name -> ConditionOutcome.match("the bean " + name + " injects ConcordCacheManager"))
+                    .orElseGet(() -> ConditionOutcome.noMatch("no bean injects ConcordCacheManager"));
+        }
+
+        /** Returns the name of a bean that needs a {@link ConcordCacheManager}. */
+        static Optional<String> injector(ConfigurableListableBeanFactory beans) {
             var factoryMethods = Arrays.stream(beans.getBeanDefinitionNames())
                     .map(name -> beans.getBeanDefinition(name) instanceof AnnotatedBeanDefinition bean
                             ? bean.getFactoryMethodMetadata()
@@ -47,9 +55,7 @@ final class OnManagerWanted extends AnyNestedCondition {
                     .collect(Collectors.toSet());
             return Arrays.stream(beans.getBeanDefinitionNames())
                     .filter(name -> injects(beans.getType(name, false), factoryMethods))
-                    .findFirst()
-                    .map(name -> ConditionOutcome.match("the bean " + name + " injects ConcordCacheManager"))
-                    .orElseGet(() -> ConditionOutcome.noMatch("no bean injects ConcordCacheManager"));
+                    .findFirst();
         }
 
         private static boolean injects(@Nullable Class<?> bean, Set<String> factoryMethods) {

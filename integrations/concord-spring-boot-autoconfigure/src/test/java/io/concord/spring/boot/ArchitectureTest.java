@@ -30,6 +30,7 @@ class ArchitectureTest {
                                 "javax.cache..",
                                 "org.jspecify..",
                                 "org.springframework..",
+                                "org.aopalliance..",
                                 "io.micrometer..",
                                 // The rules for entries that the server shares. The jar of the client has them.
                                 "io.concord.core.protocol.properties",
