@@ -52,11 +52,15 @@ final class ClientManager {
     }
 
     /** Applies the settings also to caches that Spring does not use, unless the manager belongs to the application. */
-    ClientManager configured(Function<String, CacheSettings> settings) {
+    ClientManager configured(Function<String, CacheSettings> settings, boolean statistics) {
         if (provider != null) {
             manager.getProperties().putIfAbsent(ConcordCaches.OWNER, "Spring");
-            manager.unwrap(ConcordCaches.class)
-                    .configureCaches(cache -> settings.apply(cache.getName()).applyTo(cache));
+            manager.unwrap(ConcordCaches.class).configureCaches(cache -> {
+                settings.apply(cache.getName()).applyTo(cache);
+                if (statistics) {
+                    manager.enableStatistics(cache.getName(), true);
+                }
+            });
         }
         return this;
     }

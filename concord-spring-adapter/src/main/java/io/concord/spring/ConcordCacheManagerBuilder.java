@@ -162,7 +162,7 @@ public final class ConcordCacheManagerBuilder {
     }
 
     ClientManager open() {
-        return opening.apply(loader()).configured(this::settings);
+        return opening.apply(loader()).configured(this::settings, statistics);
     }
 
     private @Nullable ClassLoader loader() {

@@ -113,8 +113,9 @@ record CacheFactory(
             }
             configuration.getCacheEntryListenerConfigurations().forEach(open.listeners()::register);
             watch.begin();
-            open.beans().enableStatistics(configuration.isStatisticsEnabled());
-            open.beans().enableManagement(configuration.isManagementEnabled());
+            var configured = open.configuration().copy();
+            open.beans().enableStatistics(configured.isStatisticsEnabled());
+            open.beans().enableManagement(configured.isManagementEnabled());
         } catch (RuntimeException | Error e) {
             open.lifeCycle().close();
             throw e;

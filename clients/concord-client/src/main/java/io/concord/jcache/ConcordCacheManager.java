@@ -63,6 +63,10 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     private final ConcurrentHashMap<String, ClusteredCache<?, ?>> caches = new ConcurrentHashMap<>();
     private final List<Consumer<ConcordCache<?, ?>>> configurers = new ArrayList<>();
     private final HibernateCheck hibernate = new HibernateCheck();
+
+    /** The new cache that the configurers get now. They may enable its statistics. */
+    private volatile @Nullable ClusteredCache<?, ?> configuring;
+
     private volatile boolean closed;
     private volatile Optional<Reporter> reporter = Optional.empty();
 
@@ -115,11 +119,20 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         if (caches.containsKey(name)) {
             throw new CacheException("this manager has a cache '" + name + "' already");
         }
-        var cache = factory.make(name, configuration, made -> configurers.forEach(action -> action.accept(made)));
+        var cache = factory.make(name, configuration, this::configure);
         hibernate.warnIfUnprotected();
         caches.put(name, cache);
         reporter.ifPresent(cache::reportTo);
         return cache;
+    }
+
+    private void configure(ConcordCache<?, ?> made) {
+        configuring = (ClusteredCache<?, ?>) made;
+        try {
+            configurers.forEach(action -> action.accept(made));
+        } finally {
+            configuring = null;
+        }
     }
 
     @Override
@@ -275,7 +288,10 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     private @Nullable ClusteredCache<?, ?> existing(String name) {
         requireOpen();
-        return caches.get(Objects.requireNonNull(name, "cacheName"));
+        var made = configuring;
+        return made != null && made.getName().equals(name)
+                ? made
+                : caches.get(Objects.requireNonNull(name, "cacheName"));
     }
 
     @Override

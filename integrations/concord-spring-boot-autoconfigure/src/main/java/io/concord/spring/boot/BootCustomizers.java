@@ -11,9 +11,11 @@ import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizers;
 import org.springframework.boot.cache.autoconfigure.CacheProperties;
 import org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.util.LambdaSafe;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /**
  * Applies the application's beans of {@code JCacheManagerCustomizer} and {@code CacheManagerCustomizer}, in this order. The manager
@@ -21,6 +23,16 @@ import org.springframework.context.annotation.Configuration;
  */
 interface BootCustomizers {
     void customize(ConcordCacheManager manager);
+
+    /** The caches of a customizer count unless the property is false. JHipster shows their hits, and has no setting for that. */
+    private static void enableStatistics(ConcordCacheManager manager, Environment environment) {
+        if (Binder.get(environment)
+                .bind(ConcordCacheProperties.PREFIX + ".enable-statistics", Boolean.class)
+                .orElseGet(() -> true)) {
+            var caches = manager.getCacheManager();
+            caches.getCacheNames().forEach(name -> caches.enableStatistics(name, true));
+        }
+    }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(CacheManagerCustomizers.class)
@@ -36,9 +48,12 @@ interface BootCustomizers {
 
         @Bean
         BootCustomizers concordBootCustomizers(
-                ObjectProvider<JCacheManagerCustomizer> ofJCache, CacheManagerCustomizers customizers) {
+                ObjectProvider<JCacheManagerCustomizer> ofJCache,
+                CacheManagerCustomizers customizers,
+                Environment environment) {
             return manager -> {
                 ofJCache.orderedStream().forEach(customizer -> customizer.customize(manager.getCacheManager()));
+                enableStatistics(manager, environment);
                 customizers.customize(manager);
             };
         }
@@ -48,9 +63,10 @@ interface BootCustomizers {
     @ConditionalOnClass(name = Boot3.CACHE_MANAGER_CUSTOMIZER)
     class OfBoot3 {
         @Bean
-        BootCustomizers concordBootCustomizers(BeanFactory beans) {
+        BootCustomizers concordBootCustomizers(BeanFactory beans, Environment environment) {
             return manager -> {
                 apply(beans, Boot3.type(Boot3.JCACHE_MANAGER_CUSTOMIZER), manager.getCacheManager());
+                enableStatistics(manager, environment);
                 apply(beans, Boot3.type(Boot3.CACHE_MANAGER_CUSTOMIZER), manager);
             };
         }

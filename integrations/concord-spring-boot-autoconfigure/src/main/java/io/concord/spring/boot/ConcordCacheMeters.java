@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.spring.ConcordSpringCache;
@@ -12,25 +13,32 @@ import javax.cache.management.CacheStatisticsMXBean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the statistics of a cache as Micrometer's cache meters. The meters stay zero unless {@code
- * concord.cache.enable-statistics} is set. Only local values have a meter for their number, because that of shared entries
+ * Publishes the statistics of a cache as Micrometer's cache meters. The meters stay zero while its
+ * statistics are off. Only local values have a meter for their number, because that of shared entries
  * would need a request to the cluster.
  */
-final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
+final class ConcordCacheMeters extends CacheMeterBinder<ConcordCache<?, ?>> {
     private final String name;
-    private final ConcordSpringCache cache;
+
+    /** Null for a cache that Spring does not use, such as a region of Hibernate. */
+    private final @Nullable ConcordSpringCache cache;
+
     private final CacheStatisticsMXBean statistics;
 
     ConcordCacheMeters(ConcordSpringCache cache, Iterable<Tag> tags) {
-        super(cache, cache.getName(), tags);
-        this.name = cache.getName();
+        this(cache.getNativeCache(), cache, tags);
+    }
+
+    ConcordCacheMeters(ConcordCache<?, ?> entries, @Nullable ConcordSpringCache cache, Iterable<Tag> tags) {
+        super(entries, entries.getName(), tags);
+        this.name = entries.getName();
         this.cache = cache;
-        this.statistics = cache.getNativeCache().unwrap(CacheStatisticsMXBean.class);
+        this.statistics = entries.unwrap(CacheStatisticsMXBean.class);
     }
 
     @Override
     protected @Nullable Long size() {
-        return cache.isLocal()
+        return cache != null && cache.isLocal()
                 ? cache.getNativeCache().unwrap(NearCacheStatistics.class).localEntries()
                 : null;
     }
@@ -61,7 +69,9 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordSpringCache> {
                 .tags(getTagsWithCacheName())
                 .description("Entries that were removed from the cache " + name)
                 .register(registry);
-        bindOwnCounters(cache, getTagsWithCacheName(), registry);
+        if (cache != null) {
+            bindOwnCounters(cache, getTagsWithCacheName(), registry);
+        }
     }
 
     static void bindOwnCounters(ConcordSpringCache cache, Iterable<Tag> tags, MeterRegistry registry) {
