@@ -12,6 +12,8 @@ module io.concord.jcache {
     exports io.concord.jcache;
     exports io.concord.jcache.api;
     exports io.concord.spi;
+    // Not API. The adapters may be on the class path, so the export cannot name them.
+    exports io.concord.cache.internal;
     // The OpenFeature provider reads flags with the JSON parser.
     exports io.concord.core.protocol to
             io.concord.openfeature;

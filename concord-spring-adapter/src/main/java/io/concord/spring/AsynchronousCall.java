@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.spi.Failures;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import java.util.concurrent.CompletableFuture;
@@ -71,7 +72,7 @@ class AsynchronousCall extends MethodCall {
             if (failure == null) {
                 future.complete(value);
             } else {
-                future.completeExceptionally(Stages.cause(failure));
+                future.completeExceptionally(Failures.cause(failure));
             }
         }));
         return future;
@@ -115,7 +116,7 @@ class AsynchronousCall extends MethodCall {
         CompletableFuture<Object> ended = future.handle((value, failure) -> takeWrites())
                 .thenCompose(all -> all)
                 .thenCompose(written -> future.<Object>thenApply(value -> value))
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(original(Stages.cause(failure))));
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(original(Failures.cause(failure))));
         return completingWithin(null, mayVerify() ? ended.exceptionallyCompose(orVerifiedHit()) : ended);
     }
 
@@ -261,7 +262,7 @@ class AsynchronousCall extends MethodCall {
                 begun.handleAsync(
                         (done, failure) -> {
                             if (failure != null) {
-                                failed.accept(Stages.unchecked(Stages.cause(failure)));
+                                failed.accept(Stages.unchecked(Failures.cause(failure)));
                             }
                             return true;
                         },

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.spi.Failures;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import java.util.Objects;
@@ -221,12 +222,12 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
                 .thenCompose(body -> Objects.requireNonNull(LoadingThreads.during(body::get)))
                 .<Object>thenApply(this::toStoreValue)
                 .exceptionallyCompose(
-                        failure -> CompletableFuture.failedFuture(new LoadFailure(Stages.cause(failure))));
+                        failure -> CompletableFuture.failedFuture(new LoadFailure(Failures.cause(failure))));
         return AsynchronousCall.completingWithin(
                 null, retrievals.load(key, loader).handle((stored, failure) -> {
                     if (failure != null) {
                         throw new CompletionException(
-                                Stages.cause(failure) instanceof LoadFailure load ? load.getCause() : failure);
+                                Failures.cause(failure) instanceof LoadFailure load ? load.getCause() : failure);
                     }
                     return (T) fromStoreValue(stored);
                 }));

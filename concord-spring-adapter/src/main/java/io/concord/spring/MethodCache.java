@@ -1,5 +1,7 @@
 package io.concord.spring;
 
+import io.concord.spi.Failures;
+import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -28,13 +30,8 @@ import javax.cache.integration.CacheWriterException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
-/**
- * One cache of the client with its settings. They decide which failures a caller sees, and whether it waits for a write.
- *
- * <p>With {@link Fallback#MISS}, only the operations that are under way when an outage begins wait in vain. After that, reads
- * find nothing immediately, and writes continue in the background.
- */
-final class MethodCache implements ResultPolicy {
+/** One cache of the client with its settings. They decide which failures a caller sees, and whether it waits for a write. */
+final class MethodCache extends OutagePolicy {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
     final SkippedOperations unsupportedKeys;
     final SkippedOperations unstoredResults;
@@ -50,9 +47,9 @@ final class MethodCache implements ResultPolicy {
     final @Nullable DatabaseFollower follower;
 
     private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
-    private final String name;
-    private final ResultMode mode;
-    private final Outage outage;
+    
+    
+    
     private final TagResolver resolver;
     private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
@@ -63,11 +60,9 @@ final class MethodCache implements ResultPolicy {
             @Nullable DatabaseFollower follower) {}
 
     MethodCache(ConcordCache<Object, Object> entries, CacheSettings settings, Outage outage, Hooks hooks) {
-        this.entries = entries;
-        this.name = entries.getName();
-        this.mode = entries.resultMode(settings.values(), settings.outageChoice());
+        super(entries.getName(), entries.resultMode(settings.values(), settings.outageChoice()), outage); this.entries = entries;
         this.settings = settings;
-        this.outage = outage;
+        
         this.resolver = hooks.resolver();
         this.weigher = hooks.weigher();
         this.follower = settings.followDatabase() ? hooks.follower() : null;
@@ -77,7 +72,7 @@ final class MethodCache implements ResultPolicy {
         this.verifier = settings.verify() > 0 ? stored.verifier() : null;
         this.results = follower == null ? stored : followed(stored, follower);
         if (weigher != null
-                && (!mode.isLocal() || settings.eviction().maxBytes().orElse(0L) == 0)) {
+                && (stored.localState().isEmpty() || settings.eviction().maxBytes().orElse(0L) == 0)) {
             LOG.log(Level.WARNING, "the weigher of cache '" + name + "' needs values=local and a max-size");
         }
     }
@@ -141,10 +136,7 @@ final class MethodCache implements ResultPolicy {
         }
     }
 
-    @Override
-    public Optional<ResultMode> mode() {
-        return Optional.of(mode);
-    }
+    
 
     @Override
     public @Nullable CacheTransaction transaction() {
@@ -186,10 +178,7 @@ final class MethodCache implements ResultPolicy {
                 : OptionalLong.of(value instanceof NullValue ? 1 : weigher.applyAsLong(key, value));
     }
 
-    @Override
-    public boolean isOffline() {
-        return !mode.needsCluster() && outage.isPresent();
-    }
+    
 
     @Override
     public boolean isMiss(Throwable failure) {
@@ -200,7 +189,7 @@ final class MethodCache implements ResultPolicy {
         if (failure instanceof UndecodableException) {
             return settings.onIncompatibleValue() == Fallback.MISS;
         }
-        return !mode.needsCluster() && outage.explains(name, failure);
+        return isToleratedOutage(failure);
     }
 
     @Override
@@ -214,7 +203,7 @@ final class MethodCache implements ResultPolicy {
     CompletionStage<?> tolerating(CompletionStage<?> put, Class<? extends Throwable> causes) {
         return put.handle((done, failure) -> {
             if (failure != null) {
-                var cause = Stages.cause(failure);
+                var cause = Failures.cause(failure);
                 if (!causes.isInstance(cause) || concernsCaller(cause)) {
                     throw Stages.unchecked(cause);
                 }
@@ -245,7 +234,7 @@ final class MethodCache implements ResultPolicy {
                 Level.WARNING,
                 "cache '" + name + "': " + what
                         + " failed after its call or transaction had ended; the cache may hold an old value",
-                Stages.cause(failure));
+                Failures.cause(failure));
     }
 
     /**
@@ -256,14 +245,12 @@ final class MethodCache implements ResultPolicy {
     CompletionStage<Boolean> awaited(CompletionStage<?> write, boolean always) {
         var waits = (always || settings.awaitWrites()) && !isOffline();
         var ended = write.handle((result, failure) -> {
-            if (failure != null && !isMiss(Stages.cause(failure))) {
+            if (failure != null && !isMiss(Failures.cause(failure))) {
                 if (waits) {
-                    throw Stages.unchecked(Stages.cause(failure));
+                    throw Stages.unchecked(Failures.cause(failure));
                 }
-                if (Outage.isTemporary(failure)) {
-                    outage.began(name, failure);
-                } else {
-                    unstoredResults.record(Stages.cause(failure));
+                if (!noteOutage(failure)) {
+                    unstoredResults.record(Failures.cause(failure));
                 }
             }
             return result instanceof Boolean found && found;

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.spi.Failures;
 import io.concord.jcache.api.IndeterminateException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +19,7 @@ final class Stages {
         try {
             return stage.toCompletableFuture().get();
         } catch (ExecutionException e) {
-            throw unchecked(cause(e));
+            throw unchecked(Failures.cause(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IndeterminateException(
@@ -27,14 +28,6 @@ final class Stages {
         }
     }
 
-    static Throwable cause(Throwable failure) {
-        var cause = failure;
-        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
-    }
 
     static RuntimeException unchecked(Throwable failure) {
         if (failure instanceof Error error) {

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.spi.Failures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +85,7 @@ final class SuspendingCall extends ReactiveCall {
                 .handleAsync(
                         (stored, failure) -> {
                             if (failure != null) {
-                                failed.accept(Stages.unchecked(Stages.cause(failure)));
+                                failed.accept(Stages.unchecked(Failures.cause(failure)));
                             }
                             var hit = verifying.apply(stored);
                             if (hit == null) {

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.spi.Failures;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
@@ -71,7 +72,7 @@ public final class TableChanges {
         try {
             return stage.toCompletableFuture().join();
         } catch (CompletionException e) {
-            throw Stages.unchecked(Stages.cause(e));
+            throw Stages.unchecked(Failures.cause(e));
         }
     }
 

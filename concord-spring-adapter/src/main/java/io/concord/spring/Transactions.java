@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.spi.Failures;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
@@ -252,7 +253,7 @@ final class Transactions implements TransactionSynchronization {
             // An interrupt must not make a committed transaction look failed.
             due.end(outcome, CompletableFuture::join).toCompletableFuture().join();
         } catch (CompletionException e) {
-            throw Stages.unchecked(Stages.cause(e));
+            throw Stages.unchecked(Failures.cause(e));
         } finally {
             CURRENT.set(before);
         }

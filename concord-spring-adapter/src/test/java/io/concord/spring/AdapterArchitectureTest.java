@@ -38,7 +38,7 @@ class AdapterArchitectureTest {
                         "reactor..",
                         "kotlin..",
                         "kotlinx.coroutines..",
-                        "io.concord.jcache",
+                        "io.concord.cache.internal", "io.concord.jcache",
                         "io.concord.jcache.api",
                         "io.concord.spi",
                         "io.concord.spring.internal",

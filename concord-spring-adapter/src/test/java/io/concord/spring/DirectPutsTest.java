@@ -2,7 +2,7 @@ package io.concord.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.jcache.local.Subscription;
+import io.concord.cache.local.Subscription;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

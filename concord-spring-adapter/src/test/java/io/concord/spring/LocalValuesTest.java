@@ -10,7 +10,7 @@ import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.Values;
-import io.concord.jcache.setup.SetupResolver;
+import io.concord.cache.setup.SetupResolver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -33,7 +33,7 @@ class VerifyTest {
     private final LocalInstances.Instance instance = start(LocalInstances.LOCAL.withVerify(1));
     private final Shop shop = instance.beans().getBean(Shop.class);
     private final ConcordSpringCache cache = instance.cache("prices");
-    private final LogLines log = new LogLines("io.concord.jcache.ResultVerifier");
+    private final LogLines log = new LogLines("io.concord.cache.ResultVerifier");
 
     @AfterEach
     void close() {

@@ -21,7 +21,7 @@ import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
 import io.concord.it.cache.LossyProxy;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.Request;
 import java.io.IOException;

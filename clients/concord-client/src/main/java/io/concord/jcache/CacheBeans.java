@@ -1,6 +1,6 @@
 package io.concord.jcache;
 
-import io.concord.jcache.management.CacheStatistics;
+import io.concord.cache.statistics.CacheStatistics;
 import io.concord.jcache.management.ConfigurationBean;
 import io.concord.jcache.management.Registration;
 import java.net.URI;

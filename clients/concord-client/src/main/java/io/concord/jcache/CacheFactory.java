@@ -5,19 +5,19 @@ import io.concord.core.model.Namespace;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.event.EventSource;
-import io.concord.jcache.near.Borrower;
-import io.concord.jcache.near.NearCache;
-import io.concord.jcache.near.NearLimits;
-import io.concord.jcache.operation.Arguments;
-import io.concord.jcache.operation.CacheWiring;
-import io.concord.jcache.operation.EntryStore;
-import io.concord.jcache.operation.ExpiryRules;
-import io.concord.jcache.operation.KeyLanes;
-import io.concord.jcache.operation.LocalReads;
-import io.concord.jcache.operation.NamespaceOpening;
-import io.concord.jcache.operation.ReadThrough;
-import io.concord.jcache.operation.WriteThrough;
-import io.concord.jcache.setup.CacheSetup;
+import io.concord.cache.near.Borrower;
+import io.concord.cache.near.NearCache;
+import io.concord.cache.near.NearLimits;
+import io.concord.cache.operation.Arguments;
+import io.concord.cache.operation.CacheWiring;
+import io.concord.cache.operation.EntryStore;
+import io.concord.cache.operation.ExpiryRules;
+import io.concord.cache.operation.KeyLanes;
+import io.concord.cache.operation.NearReads;
+import io.concord.cache.operation.NamespaceOpening;
+import io.concord.cache.operation.ReadThrough;
+import io.concord.cache.operation.WriteThrough;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.transport.SharedWatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ record CacheFactory(
                         configuration,
                         settings,
                         wiring,
-                        new LocalReads<>(wiring, setup.sharesValues()),
+                        new NearReads<>(wiring, setup.sharesValues()),
                         ahead,
                         listeners,
                         beans,

@@ -1,5 +1,8 @@
 package io.concord.jcache;
 
+import io.concord.jcache.event.CacheListeners;
+import javax.cache.CacheException;
+import io.concord.cache.CacheEngine;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Tags;
 import io.concord.jcache.api.CachedResults;
@@ -11,13 +14,13 @@ import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
 import io.concord.jcache.api.VersionedValue;
-import io.concord.jcache.management.Reporter;
-import io.concord.jcache.operation.Call;
-import io.concord.jcache.operation.Conditions;
-import io.concord.jcache.operation.EntryState;
-import io.concord.jcache.operation.Reads;
-import io.concord.jcache.operation.Removals;
-import io.concord.jcache.operation.Writes;
+import io.concord.cache.statistics.Reporter;
+import io.concord.cache.operation.Call;
+import io.concord.cache.operation.Conditions;
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.Reads;
+import io.concord.cache.operation.Removals;
+import io.concord.cache.operation.Writes;
 import io.concord.jcache.processor.Invocations;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +37,16 @@ import javax.cache.processor.EntryProcessor;
 /** A cache whose entries are stored in a namespace of the cluster. */
 final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements ConcordCache<K, V> {
     private final ConcordCacheManager manager;
-    private final ResultsFactory results;
+    private final CacheEngine engine;
 
     ClusteredCache(ConcordCacheManager manager, OpenCache<K, V> open) {
         super(open);
         this.manager = manager;
-        this.results = new ResultsFactory(manager);
+        this.engine = new CacheEngine(this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries);
     }
 
     void reportTo(Reporter reporter) {
-        results.reportTo(reporter, open);
+        engine.reportTo(reporter);
     }
 
     OpenCache<K, V> open() {
@@ -84,7 +87,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
             return type.cast(open.beans().statistics());
         }
         if (type == NearCacheStatistics.class) {
-            return type.cast(results.statistics(open.wiring().store().near()));
+            return type.cast(engine.statistics());
         }
         throw new IllegalArgumentException("a Concord cache cannot be unwrapped to " + type.getName());
     }
@@ -92,7 +95,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public void registerCacheEntryListener(CacheEntryListenerConfiguration<K, V> configuration) {
         open.lifeCycle().requireOpen();
-        results.requireSharedValues(getName());
+        if (engine.hasLocalValues()) { throw new CacheException(CacheListeners.unheard(getName())); }
         open.configuration().add(Objects.requireNonNull(configuration, "configuration"));
         try {
             open.listeners().register(configuration);
@@ -113,7 +116,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     public void close() {
         manager.forget(this);
         open.lifeCycle().close();
-        results.close();
+        engine.close();
     }
 
     @Override
@@ -291,7 +294,10 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public CachedResults results(ResultPolicy policy) {
         var untyped = (ClusteredCache<Object, Object>) this;
-        return results.make(untyped, untyped.background(), policy);
+        var results = engine.results(policy, untyped.background(), untyped.open.local());
+var listeners = open.configuration().copy().getCacheEntryListenerConfigurations();
+if (engine.hasLocalValues() && listeners.iterator().hasNext()) { System.getLogger(CacheEngine.class.getName()).log(System.Logger.Level.WARNING, CacheListeners.unheard(getName())); }
+return results;
     }
 
     @Override

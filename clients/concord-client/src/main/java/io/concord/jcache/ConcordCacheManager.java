@@ -1,5 +1,6 @@
 package io.concord.jcache;
 
+import io.concord.spi.Failures;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
@@ -11,14 +12,14 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.Values;
-import io.concord.jcache.local.LocalCaches;
-import io.concord.jcache.management.Reporter;
-import io.concord.jcache.near.Borrower;
-import io.concord.jcache.near.NearCache;
-import io.concord.jcache.operation.BulkRemovals;
-import io.concord.jcache.operation.CallerThread;
-import io.concord.jcache.result.EvictionRetries;
-import io.concord.jcache.setup.SetupResolver;
+import io.concord.cache.local.LocalCaches;
+import io.concord.cache.statistics.Reporter;
+import io.concord.cache.near.Borrower;
+import io.concord.cache.near.NearCache;
+import io.concord.cache.operation.BulkRemovals;
+import io.concord.cache.store.CallerThread;
+import io.concord.cache.EvictionRetries;
+import io.concord.cache.setup.SetupResolver;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Suspendable;
 import io.concord.transport.HttpStoreConnection;
@@ -262,7 +263,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     /** Treats {@code forbidden} as an answer: the cluster checks the newest access rules first, which takes a majority, too. */
     private static CompletionStage<Void> unlessForbidden(Throwable failure) {
-        var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        var cause = Failures.cause(failure);
         return cause instanceof RefusedException refused && refused.code().equals(ErrorCode.FORBIDDEN.code())
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.failedFuture(cause);

@@ -1,8 +1,8 @@
 package io.concord.jcache;
 
-import io.concord.jcache.operation.CacheWiring;
-import io.concord.jcache.operation.LocalReads;
-import io.concord.jcache.setup.SetupResolver;
+import io.concord.cache.operation.CacheWiring;
+import io.concord.cache.operation.NearReads;
+import io.concord.cache.setup.SetupResolver;
 import java.util.concurrent.Executor;
 
 /**
@@ -15,7 +15,7 @@ record OpenCache<K, V>(
         LiveConfiguration<K, V> configuration,
         SetupResolver settings,
         CacheWiring<K, V> wiring,
-        LocalReads<V> local,
+        NearReads<V> local,
         AheadLoader<K, V> loader,
         Listeners<K, V> listeners,
         CacheBeans beans,

@@ -8,7 +8,7 @@ import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.client.ClientInstance;
-import io.concord.jcache.local.Subscription;
+import io.concord.cache.local.Subscription;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.EmbeddedAddress;
 import io.concord.spi.EmbeddedLink;

@@ -1,5 +1,7 @@
 package io.concord.jcache;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ClientArchitectureTest {
     private static final JavaClasses CLIENT = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages(
+            .importPackages( "io.concord.cache",
                     "io.concord.jcache",
                     "io.concord.client",
                     "io.concord.transport",
@@ -49,7 +51,7 @@ class ClientArchitectureTest {
                         // The exceptions of the protocol's codecs.
                         "io.concord.core.format..",
                         "io.concord.core.model..",
-                        "io.concord.core.operation..",
+                        "io.concord.core.operation..", "io.concord.cache..",
                         "io.concord.jcache..",
                         "io.concord.settings..",
                         "io.concord.spi..",
@@ -73,15 +75,33 @@ class ClientArchitectureTest {
     }
 
     @Test
-    void only_the_provider_uses_its_own_packages() {
+    void only_the_adapters_and_the_engine_use_the_packages_of_caches() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("io.concord.jcache..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.concord.jcache..")
-                .check(CLIENT);
-    }
+                .resideOutsideOfPackages("io.concord.jcache..", "io.concord.cache..").should().dependOnClassesThat().resideInAnyPackage("io.concord.jcache..", "io.concord.cache..").check(CLIENT); }
+
+/** Two packages of the provider are below the engine: the names of the API are released, and those of the codec are stored. */
+@Test
+void calls_go_from_the_adapters_through_the_engine_to_local_or_shared_values() {
+ layeredArchitecture().consideringOnlyDependenciesInLayers()
+  .layer("adapters").definedBy(resideInAPackage("io.concord.jcache..").and(not(resideInAnyPackage("io.concord.jcache.api", "io.concord.jcache.codec"))))
+  .layer("engine").definedBy("io.concord.cache")
+  .layer("local").definedBy("io.concord.cache.local")
+  .layer("shared").definedBy("io.concord.cache.shared")
+  .layer("below").definedBy(resideInAnyPackage("io.concord.cache.*..", "io.concord.jcache.api", "io.concord.jcache.codec").and(not(resideInAnyPackage("..cache.local", "..cache.shared"))))
+  .whereLayer("adapters").mayNotBeAccessedByAnyLayer()
+  .whereLayer("engine").mayOnlyBeAccessedByLayers("adapters")
+  .whereLayer("local").mayOnlyAccessLayers("below")
+  .whereLayer("shared").mayOnlyAccessLayers("below")
+  .whereLayer("below").mayNotAccessAnyLayer()
+  .check(CLIENT);
+}
+
+@Test
+void the_rules_of_the_engine_reach_local_and_shared_values_only_through_the_switch() {
+ noClasses().that().resideInAPackage("io.concord.cache").and().haveNameNotMatching(".*\\.(CacheEngine|ResultParts|ValueSwitch)")
+  .should().dependOnClassesThat().resideInAnyPackage("io.concord.cache.local", "io.concord.cache.shared").check(CLIENT);
+}
 
     @Test
     void transport_and_settings_do_not_use_the_client() {
@@ -111,7 +131,7 @@ class ClientArchitectureTest {
         slices().assignedFrom(new SliceAssignment() {
                     @Override
                     public SliceIdentifier getIdentifierOf(JavaClass type) {
-                        return type.getPackageName().equals("io.concord.jcache.result")
+                        return type.getPackageName().equals("io.concord.cache")
                                 ? SliceIdentifier.of(type.getName().replaceAll("\\$.*", ""))
                                 : SliceIdentifier.ignore();
                     }
@@ -149,7 +169,7 @@ class ClientArchitectureTest {
                         "io.concord.settings..",
                         "io.concord.transport..",
                         "io.concord.jcache.codec..",
-                        "io.concord.jcache.operation..",
+                        "io.concord.cache..",
                         "io.concord.jcache.processor..",
                         "io.concord.jcache.management..",
                         "io.concord.jcache.event..")

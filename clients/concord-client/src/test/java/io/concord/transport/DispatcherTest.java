@@ -23,7 +23,7 @@ import io.concord.core.protocol.batch.BatchResponse;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.settings.TransportSettings;
 import io.concord.transport.runtime.FakeTime;
 import io.concord.transport.runtime.TransportEnvironment;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchRequest;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.settings.TransportSettings;
 import io.concord.transport.http.HostNames;
 import io.concord.transport.http.TestCertificates;

@@ -17,7 +17,7 @@ import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.TokenSupplier;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.ClusterAddress;
 import io.concord.settings.IllegalSettingsException;

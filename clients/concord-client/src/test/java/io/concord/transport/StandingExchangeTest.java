@@ -17,7 +17,7 @@ import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.core.protocol.batch.SingleRequest;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.TlsSettings;
 import io.concord.settings.TokenOrigin;

@@ -10,7 +10,7 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.watch.WatchFrame;
 import io.concord.core.protocol.watch.WatchFrameWriter;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.ClusterAddress;
 import java.io.IOException;

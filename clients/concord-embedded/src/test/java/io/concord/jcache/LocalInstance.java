@@ -13,7 +13,7 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.api.Values;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.NearSettings;
 import io.concord.transport.HttpStoreConnection;

@@ -15,7 +15,7 @@ import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;
-import io.concord.jcache.local.Subscription;
+import io.concord.cache.local.Subscription;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;

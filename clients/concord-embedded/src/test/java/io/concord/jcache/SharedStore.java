@@ -7,7 +7,7 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.NearSettings;

@@ -8,7 +8,7 @@ import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.it.BesideSharedCluster;
 import io.concord.jcache.hibernate.ConcordRegionFactory;
-import io.concord.jcache.management.CacheStatistics;
+import io.concord.cache.statistics.CacheStatistics;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

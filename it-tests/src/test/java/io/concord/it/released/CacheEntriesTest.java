@@ -15,7 +15,7 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
-import io.concord.jcache.operation.Exceptions;
+import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;

@@ -1,5 +1,6 @@
 package io.concord.jcache.api;
 
+import io.concord.spi.Failures;
 import io.concord.core.protocol.ErrorCode;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
@@ -32,14 +33,14 @@ public final class Outage {
 
     /** Returns whether an operation or its stage failed because the cluster did not answer. */
     public static boolean isUnavailable(Throwable failure) {
-        var cause = cause(failure);
+        var cause = Failures.cause(failure);
         return cause instanceof UnavailableException || cause instanceof IndeterminateException;
     }
 
     /** Like {@link #isUnavailable}, but also true if the cluster refuses the token, which the next one may mend. */
     public static boolean isTemporary(Throwable failure) {
         return isUnavailable(failure)
-                || (cause(failure) instanceof RefusedException refused
+                || (Failures.cause(failure) instanceof RefusedException refused
                         && (refused.code().equals(ErrorCode.UNAUTHORIZED.code())
                                 || refused.code().equals(ErrorCode.TOKEN_REVOKED.code())));
     }
@@ -51,7 +52,7 @@ public final class Outage {
     /** Returns whether the failure is that of an outage, and records its beginning. An interrupt begins none. */
     public boolean explains(String cache, Throwable failure) {
         var unavailable = isTemporary(failure);
-        if (unavailable && !(cause(failure).getCause() instanceof InterruptedException)) {
+        if (unavailable && !(Failures.cause(failure).getCause() instanceof InterruptedException)) {
             began(cache, failure);
         }
         return unavailable;
@@ -65,11 +66,11 @@ public final class Outage {
                     (isUnavailable(failure)
                                     ? "The Concord cluster is unavailable. Until it answers again,"
                                     : "The Concord cluster refuses the token: "
-                                            + cause(failure).getMessage() + ". Until the client has a valid one,")
+                                            + Failures.cause(failure).getMessage() + ". Until the client has a valid one,")
                             + " caches with on-unavailable=miss find nothing,"
                             + " those with stale may return old values, and evictions are delayed. First noticed by cache '"
                             + cache + "'",
-                    cause(failure));
+                    Failures.cause(failure));
             probe(SOON);
         }
     }
@@ -92,8 +93,4 @@ public final class Outage {
         }
     }
 
-    private static Throwable cause(Throwable failure) {
-        var wraps = failure instanceof CompletionException || failure instanceof ExecutionException;
-        return wraps && failure.getCause() != null ? cause(failure.getCause()) : failure;
-    }
 }

@@ -10,9 +10,9 @@ import java.util.function.Function;
  * @param tag the character in front of the text
  * @param textMax limit of the text in characters; longer text is refused before it is parsed
  */
-record Atom<T>(char tag, Class<T> type, int textMax, Function<T, String> toText, Function<String, T> fromText) {
+public record Atom<T>(char tag, Class<T> type, int textMax, Function<T, String> toText, Function<String, T> fromText) {
 
-    String text(Object value) {
+public String text(Object value) {
         return toText.apply(type.cast(value));
     }
 

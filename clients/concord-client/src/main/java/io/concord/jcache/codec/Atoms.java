@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * All {@link Atom}s, by class and by tag. Their texts must never change. Those of floating-point numbers are hexadecimal, because
  * the decimal ones differ between releases of the JDK.
  */
-final class Atoms {
+public final class Atoms {
     private static final int SHORT = 128;
 
     /** Limit of the digits of a number. The time to read or write a number grows with the square of its digits. */
@@ -71,7 +71,7 @@ final class Atoms {
     private Atoms() {}
 
     /** Returns the atom for exactly this value; null if its class has none, or if it is a number of thousands of digits. */
-    static @Nullable Atom<?> of(Object value) {
+public static @Nullable Atom<?> of(Object value) {
         if (value instanceof BigInteger number && number.bitLength() > BITS_MAX) {
             return null;
         }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param blank creates an object without running its constructors; null if the class has no {@code equals} of its own
  * @param fields the instance fields, or else the constants
  */
-record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
+public record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
     /** @throws CacheException if the fields of the class cannot be read */
     static ObjectShape of(Class<?> type) {
         try {
@@ -141,7 +141,7 @@ record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
         return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
     }
 
-    static List<Field> instanceFields(Class<?> type) {
+public static List<Field> instanceFields(Class<?> type) {
         var inherited = type.getSuperclass() == null ? List.<Field>of() : instanceFields(type.getSuperclass());
         return Stream.concat(inherited.stream(), byName(type).filter(field -> !Modifier.isStatic(field.getModifiers())))
                 .toList();
@@ -159,12 +159,12 @@ record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
         return Arrays.stream(type.getDeclaredFields()).sorted(Comparator.comparing(Field::getName));
     }
 
-    static Constructor<?> blank(Class<?> type) throws ReflectiveOperationException {
+    public static Constructor<?> blank(Class<?> type) throws ReflectiveOperationException {
         return blank(type, Object.class);
     }
 
     /** Uses the JDK's factory for serialization libraries (JEP 260). Calls it by reflection, because OSGi hides its package. */
-    static Constructor<?> blank(Class<?> type, Class<?> initialized) throws ReflectiveOperationException {
+    public static Constructor<?> blank(Class<?> type, Class<?> initialized) throws ReflectiveOperationException {
         var factory = Class.forName("sun.reflect.ReflectionFactory", true, ClassLoader.getPlatformClassLoader());
         return (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
                 .invoke(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param areAll whether they hold all the state of an object
  */
-record OwnFields(List<Field> readable, boolean areAll) {
+public record OwnFields(List<Field> readable, boolean areAll) {
     private static final ClassValue<OwnFields> KNOWN = new ClassValue<>() {
         @Override
         protected OwnFields computeValue(Class<?> type) {
@@ -24,16 +24,16 @@ record OwnFields(List<Field> readable, boolean areAll) {
         }
     };
 
-    static OwnFields of(Class<?> type) {
+public static OwnFields of(Class<?> type) {
         return KNOWN.get(type);
     }
 
-    Optional<Field> named(String name) {
+public Optional<Field> named(String name) {
         return readable.stream().filter(field -> field.getName().equals(name)).findFirst();
     }
 
     /** Returns null if there is no owner, or if it has no such field. */
-    static @Nullable Object read(@Nullable Object owner, String name) {
+    public static @Nullable Object read(@Nullable Object owner, String name) {
         return owner == null
                 ? null
                 : of(owner.getClass())
@@ -42,7 +42,7 @@ record OwnFields(List<Field> readable, boolean areAll) {
                         .orElse(null);
     }
 
-    static @Nullable Object read(Object owner, Field accessible) {
+    public static @Nullable Object read(Object owner, Field accessible) {
         try {
             return accessible.get(owner);
         } catch (IllegalAccessException e) {

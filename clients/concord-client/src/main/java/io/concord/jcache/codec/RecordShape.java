@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a module, the package of the record must be open to the client. Components can be renamed, but not reordered.
  */
-record RecordShape(Constructor<?> constructor, List<Method> accessors) {
+public record RecordShape(Constructor<?> constructor, List<Method> accessors) {
     private static final String KOTLIN = "kotlin.Metadata";
 
     /** Returns whether values of this class are written by their components. */
@@ -60,7 +60,7 @@ record RecordShape(Constructor<?> constructor, List<Method> accessors) {
         }
     }
 
-    static RecordShape of(Class<?> type) {
+public static RecordShape of(Class<?> type) {
         var accessors = type.isRecord()
                 ? Arrays.stream(type.getRecordComponents())
                         .map(RecordComponent::getAccessor)

@@ -28,7 +28,7 @@ final class ChangeReader<K, V> {
         this.source = source;
     }
 
-    Optional<Change<K, V>> read(WatchedEvent event, List<Registration<K, V>> listeners) {
+    Optional<EntryChange<K, V>> read(WatchedEvent event, List<Registration<K, V>> listeners) {
         var type = typeOf(event);
         var interested = listeners.stream().filter(each -> each.wants(type)).toList();
         if (interested.isEmpty() || !CacheKeys.contains(event.key())) {
@@ -45,16 +45,16 @@ final class ChangeReader<K, V> {
         }
     }
 
-    private Change<K, V> decoded(WatchedEvent event, EventType type, boolean withOldValue) {
+    private EntryChange<K, V> decoded(WatchedEvent event, EventType type, boolean withOldValue) {
         var stored = event.entry().or(event::previous).map(Entry::value).orElse(null);
         var key = source.keys().decode(event.key(), stored);
         if (type == EventType.REMOVED || type == EventType.EXPIRED) {
             var last = valueIfReadable(event.previous());
-            return new Change<>(source.cache(), type, key, last, last);
+            return new EntryChange<>(source.cache(), type, key, last, last);
         }
         var value = value(event.entry().orElseThrow());
         var old = withOldValue ? valueIfReadable(event.previous()) : null;
-        return new Change<>(source.cache(), type, key, value, old);
+        return new EntryChange<>(source.cache(), type, key, value, old);
     }
 
     private V value(Entry entry) {

@@ -141,7 +141,7 @@ final class EventDispatcher<K, V> implements WatchObserver, AutoCloseable {
     }
 
     private @Nullable CacheEntryListenerException notifySynchronous(
-            List<Change<K, V>> changes, List<Registration<K, V>> listeners) {
+            List<EntryChange<K, V>> changes, List<Registration<K, V>> listeners) {
         CacheEntryListenerException first = null;
         for (var listener : listeners) {
             if (listener.isSynchronous()) {
@@ -152,7 +152,7 @@ final class EventDispatcher<K, V> implements WatchObserver, AutoCloseable {
         return first;
     }
 
-    private void notifyAsynchronous(long revision, List<Change<K, V>> changes, List<Registration<K, V>> listeners) {
+    private void notifyAsynchronous(long revision, List<EntryChange<K, V>> changes, List<Registration<K, V>> listeners) {
         var asynchronous =
                 listeners.stream().filter(each -> !each.isSynchronous()).toList();
         if (!asynchronous.isEmpty() && !changes.isEmpty()) {
@@ -165,7 +165,7 @@ final class EventDispatcher<K, V> implements WatchObserver, AutoCloseable {
      * that could receive it.
      */
     private @Nullable CacheEntryListenerException notifyListener(
-            Registration<K, V> listener, List<Change<K, V>> changes) {
+            Registration<K, V> listener, List<EntryChange<K, V>> changes) {
         try {
             listener.notifyListener(changes);
             return null;

@@ -59,7 +59,7 @@ final class Registration<K, V> {
      *
      * @throws CacheEntryListenerException if the filter or the listener throws anything
      */
-    void notifyListener(List<Change<K, V>> changes) {
+    void notifyListener(List<EntryChange<K, V>> changes) {
         var run = new ArrayList<CacheEntryEvent<? extends K, ? extends V>>();
         for (var change : changes) {
             if (!run.isEmpty() && run.get(0).getEventType() != change.type()) {

@@ -2,7 +2,7 @@ package io.concord.jcache.hibernate;
 
 import io.concord.core.model.Key;
 import io.concord.jcache.codec.Labelled;
-import io.concord.jcache.operation.RowRequests;
+import io.concord.cache.operation.RowRequests;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.jcache.codec.DeepCopy;
+import io.concord.cache.objects.DeepCopy;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Date;

@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.jcache.local.LocalCache;
+import io.concord.cache.local.LocalCache;
 import io.concord.transport.StoreConnection;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;

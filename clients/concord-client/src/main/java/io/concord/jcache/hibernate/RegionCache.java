@@ -8,15 +8,15 @@ import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.codec.Labelled;
-import io.concord.jcache.local.LocalCache;
-import io.concord.jcache.local.LocalEntries;
-import io.concord.jcache.local.ResultParts;
-import io.concord.jcache.management.CacheActivity;
-import io.concord.jcache.operation.RowRequests;
-import io.concord.jcache.result.Change;
-import io.concord.jcache.result.ChangeSet;
-import io.concord.jcache.result.ResultStore.Put;
-import io.concord.jcache.result.Scope;
+import io.concord.cache.local.LocalCache;
+import io.concord.cache.local.LocalEntries;
+import io.concord.cache.ResultParts;
+import io.concord.cache.statistics.CacheActivity;
+import io.concord.cache.operation.RowRequests;
+import io.concord.cache.CacheChange;
+import io.concord.cache.ChangeSet;
+import io.concord.cache.store.ResultStore.Put;
+import io.concord.cache.store.Scope;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,8 +65,8 @@ final class RegionCache {
         this.policy = new RegionPolicy(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage);
         this.results = cache.results(policy);
         this.parts = ResultParts.of(results);
-        this.activity = parts.shared().activity();
-        this.requests = new RowRequests(parts.shared().background());
+        this.activity = parts.cluster().activity();
+        this.requests = new RowRequests(parts.cluster().background());
         this.marks = new ChangeMarks(requests, policy);
         this.fills = new BackgroundFills(requests, policy, this::name);
         this.copies = new PrivateValues(policy::notStored);
@@ -99,12 +99,12 @@ final class RegionCache {
 
     /** @throws UnsupportedKeyException if the key cannot have a shared entry */
     Key name(Object key) {
-        return ((Scope.One) parts.shared().slot(key, requests::execute, null).scope()).name();
+        return parts.cluster().nameOfResult(key);
     }
 
     /** Returns all names that any JVM may have for a key. */
     Set<Key> names(Object key) {
-        return parts.shared().namesToEvict(key);
+        return parts.cluster().namesToEvict(key);
     }
 
     void countEviction(Object key) {
@@ -113,7 +113,7 @@ final class RegionCache {
 
     /** Lets operators see the rows of an entity with the names of its properties. */
     void nameProperties(String entity, List<String> names) {
-        var activity = parts.shared().background().wiring().statistics().activity();
+        var activity = parts.cluster().background().wiring().statistics().activity();
         activity.nameProperties(localLabel, entity, names);
         activity.nameProperties(sharedLabel.get(), entity, names);
     }
@@ -144,9 +144,9 @@ final class RegionCache {
     @Nullable Object get(Object key) {
         if (isBypassed(key)) {
             if (policy.isOffline()) {
-                parts.shared().skipped();
+                parts.cluster().skipped();
             }
-            parts.shared().count(false, System.nanoTime());
+            parts.cluster().count(false, System.nanoTime());
             return null;
         }
         var stored = fills.isQueued(key) ? queued(key) : results.get(key);
@@ -168,7 +168,7 @@ final class RegionCache {
         if (value == null && !fills.isQueued(key)) {
             return results.get(key);
         }
-        parts.shared().count(value != null, since);
+        parts.cluster().count(value != null, since);
         return value;
     }
 
@@ -284,15 +284,15 @@ final class RegionCache {
         fills.forget(key == ALL ? null : key);
     }
 
-    List<Change> evictions(Object key) {
+    List<CacheChange> evictions(Object key) {
         forgetFill(key);
         return key == ALL
-                ? List.of(Change.evicting(parts.state(), Scope.ALL, null))
+                ? List.of(CacheChange.evicting(parts.state(), Scope.ALL, null))
                 : names(key).stream().map(this::eviction).toList();
     }
 
-    private Change eviction(Key name) {
-        return Change.evicting(
+    private CacheChange eviction(Key name) {
+        return CacheChange.evicting(
                 parts.state(),
                 new Scope.One(name),
                 () -> evict(
@@ -314,12 +314,12 @@ final class RegionCache {
      *
      * @param store runs after the last batch, if no other change has come since the stamp
      */
-    List<Change> put(Object key, long stamp, LongConsumer store) {
+    List<CacheChange> put(Object key, long stamp, LongConsumer store) {
         forgetFill(key);
         var names = names(key);
         return names.stream()
                 .map(name -> name.equals(names.iterator().next())
-                        ? Change.putting(
+                        ? CacheChange.putting(
                                 parts.state(),
                                 new Scope.One(name),
                                 new RowPut(this, name, stamp != Put.ANY_TIME, store),
@@ -350,9 +350,9 @@ final class RegionCache {
     }
 
     /** Only earlier clients read a timestamp, and a direct cache has none of those. */
-    List<Change> timestamps(Object table, long timestamp) {
+    List<CacheChange> timestamps(Object table, long timestamp) {
         return names(table).stream()
-                .map(name -> Change.noting(
+                .map(name -> CacheChange.noting(
                         parts.state(),
                         new Scope.One(name),
                         () -> evict(
@@ -364,18 +364,18 @@ final class RegionCache {
                 .toList();
     }
 
-    Change mark(Key name, Supplier<CompletionStage<?>> write) {
-        return Change.marking(parts.state(), new Scope.One(name), write);
+    CacheChange mark(Key name, Supplier<CompletionStage<?>> write) {
+        return CacheChange.marking(parts.state(), new Scope.One(name), write);
     }
 
     /** Adds changes to a set. In an outage, they are only remembered as evictions. Completes when they were first sent. */
-    CompletableFuture<?> add(ChangeSet set, List<Change> changes) {
+    CompletableFuture<?> add(ChangeSet set, List<CacheChange> changes) {
         if (policy.isOffline()) {
             changes.forEach(change -> parts.state().evictLater(change.scope));
             return CompletableFuture.completedFuture(false);
         }
         changes.forEach(set::add);
-        return Change.sent(changes);
+        return CacheChange.sent(changes);
     }
 
     CompletableFuture<?> evict(Object key) {

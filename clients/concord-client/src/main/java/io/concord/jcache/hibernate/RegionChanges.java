@@ -1,9 +1,9 @@
 package io.concord.jcache.hibernate;
 
 import io.concord.core.model.Key;
-import io.concord.jcache.result.Change;
-import io.concord.jcache.result.ChangeSet;
-import io.concord.jcache.result.ResultStore.Put;
+import io.concord.cache.CacheChange;
+import io.concord.cache.ChangeSet;
+import io.concord.cache.store.ResultStore.Put;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +63,7 @@ final class RegionChanges {
     /** Adds the rows that others can have seen, and their mark unless they are announced. Completes when they were sent. */
     CompletableFuture<?> beforeCommit(ChangeSet set) {
         var old = keys().filter(key -> hasAll() || !row(key).isInsert).toList();
-        var changes = new ArrayList<Change>();
+        var changes = new ArrayList<CacheChange>();
         boolean isDirect = !old.isEmpty() && region.isDirect(RegionPolicy.NOT_EVICTED);
         if (old.isEmpty() || region.policy.isOffline() || isSent) {
             return CompletableFuture.completedFuture(false);
@@ -78,10 +78,10 @@ final class RegionChanges {
             changes.add(markOf(old));
         }
         changes.forEach(set::add);
-        return Change.sent(changes);
+        return CacheChange.sent(changes);
     }
 
-    private Change markOf(List<Object> old) {
+    private CacheChange markOf(List<Object> old) {
         var name = region.marks.takeName();
         mark = name;
         var marked = hasAll()
@@ -96,7 +96,7 @@ final class RegionChanges {
     /** Adds the other rows, and the removal of the mark. That is needed after a failure, too: a commit that throws may have happened. */
     void afterCompletion(ChangeSet set, boolean committed) {
         isCommitted = committed;
-        var changes = new ArrayList<Change>();
+        var changes = new ArrayList<CacheChange>();
         keys().forEach(key -> {
             region.forgetFill(key);
             if (!row(key).isInChangeSet || row(key).isTable) {
@@ -115,7 +115,7 @@ final class RegionChanges {
         }
     }
 
-    private List<Change> changesOf(Object key, long stamp, long lockedTicks) {
+    private List<CacheChange> changesOf(Object key, long stamp, long lockedTicks) {
         var row = row(key);
         row.isInChangeSet = true;
         if (key == RegionCache.ALL) {

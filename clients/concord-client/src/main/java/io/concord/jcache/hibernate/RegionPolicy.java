@@ -1,5 +1,7 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.spi.Failures;
+import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
@@ -15,29 +17,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what a failure means for one region. Only an outage with {@code on-unavailable=fail} reaches the application. */
-final class RegionPolicy implements ResultPolicy {
+final class RegionPolicy extends OutagePolicy {
     static final String NOT_EVICTED = "could not evict an entry";
 
     private static final System.Logger LOG = System.getLogger(RegionPolicy.class.getName());
 
-    private final String region;
-    private final ResultMode mode;
-    private final Outage outage;
+    
+    
+    
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     RegionPolicy(String region, ResultMode wanted, Outage outage) {
-        this.region = region;
-        this.mode = wanted.needsCluster() ? wanted : new ResultMode(wanted.values(), OnUnavailable.MISS);
-        this.outage = outage;
-        if (!mode.equals(wanted)) {
+        super(region, wanted.needsCluster() ? wanted : new ResultMode(wanted.values(), OnUnavailable.MISS), outage);
+        
+        if (wanted.onUnavailable() == OnUnavailable.STALE) {
             warnOnce("uses on-unavailable=miss instead of stale: Hibernate would write old rows back");
         }
     }
 
-    @Override
-    public Optional<ResultMode> mode() {
-        return Optional.of(mode);
-    }
+    
 
     /** The label of a value replaces the check of its type. */
     @Override
@@ -45,10 +43,7 @@ final class RegionPolicy implements ResultPolicy {
         return null;
     }
 
-    @Override
-    public boolean isOffline() {
-        return outage.isPresent() && !mode.needsCluster();
-    }
+    
 
     @Override
     public boolean isMiss(Throwable failure) {
@@ -69,10 +64,10 @@ final class RegionPolicy implements ResultPolicy {
 
     /** Logs a failure with its consequence, once for each kind. Returns whether the application may continue. */
     boolean tolerates(String consequence, Throwable failure) {
-        if (outage.explains(region, failure)) {
-            return !mode.needsCluster();
+        if (noteOutage(failure)) {
+            return isToleratedOutage(failure);
         }
-        var cause = cause(failure);
+        var cause = Failures.cause(failure);
         if (logged.add(consequence
                 + (cause instanceof RefusedException refused
                         ? refused.code()
@@ -84,7 +79,7 @@ final class RegionPolicy implements ResultPolicy {
 
     void warnOnce(String fact) {
         if (logged.add(fact)) {
-            LOG.log(System.Logger.Level.WARNING, "Hibernate's region '" + region + "' " + fact);
+            LOG.log(System.Logger.Level.WARNING, "Hibernate's region '" + name + "' " + fact);
         }
     }
 
@@ -96,11 +91,8 @@ final class RegionPolicy implements ResultPolicy {
             if (tolerates(consequence, e)) {
                 return null;
             }
-            throw cause(e) instanceof RuntimeException unavailable ? unavailable : e;
+            throw Failures.cause(e) instanceof RuntimeException unavailable ? unavailable : e;
         }
     }
 
-    private static Throwable cause(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-    }
 }

@@ -1,4 +1,7 @@
-/** Keeps Hibernate from reading entries that were written for another mapping. Only Hibernate loads these classes. */
+/**
+ * The adapter for Hibernate's second-level cache: turns loads, flushes and statements into the engine's loads and changes. Only Hibernate
+ * loads these classes.
+ */
 @NullMarked
 package io.concord.jcache.hibernate;
 

@@ -1,12 +1,13 @@
 package io.concord.jcache.processor;
 
+import io.concord.spi.Failures;
 import io.concord.core.model.Key;
-import io.concord.jcache.operation.Call;
-import io.concord.jcache.operation.Decision;
-import io.concord.jcache.operation.EntryState;
-import io.concord.jcache.operation.OperationResult;
-import io.concord.jcache.operation.Pipeline;
-import io.concord.jcache.operation.Step;
+import io.concord.cache.operation.Call;
+import io.concord.cache.operation.Decision;
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.OperationResult;
+import io.concord.cache.operation.Pipeline;
+import io.concord.cache.operation.Step;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +72,7 @@ public record Invocations<K, V>(Call<K, V> call) {
                 return returned.value();
             }
             var cause =
-                    failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+                    Failures.cause(failure);
             throw cause instanceof EntryProcessorException known ? known : new EntryProcessorException(cause);
         }
     }

@@ -1,7 +1,7 @@
 package io.concord.jcache.processor;
 
-import io.concord.jcache.operation.EntryState;
-import io.concord.jcache.operation.ReadThrough;
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.ReadThrough;
 import java.util.Objects;
 import javax.cache.processor.MutableEntry;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.concord.jcache.codec;
 
+import io.concord.cache.objects.LiveObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;

@@ -1,5 +1,7 @@
 package io.concord.jcache.codec;
 
+import io.concord.cache.objects.ValueDigest;
+import io.concord.cache.objects.HeapSize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 

@@ -1,5 +1,6 @@
 package io.concord.jcache.codec;
 
+import io.concord.cache.objects.ValueDigest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Timestamp;

@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
@@ -28,24 +29,24 @@ import javax.cache.integration.CacheWriterException;
 import org.jspecify.annotations.Nullable;
 
 /** One cache as annotated methods use it. Waits for each write, and decides which failures reach the caller. */
-final class MethodCache implements ResultPolicy {
+final class MethodCache extends OutagePolicy {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
 
     private static final ThreadLocal<Boolean> LOADING = ThreadLocal.withInitial(() -> false);
 
-    private final String name;
+    
     private final Transactions transactions;
-    private final ResultMode mode;
-    private final Outage outage;
+    
+    
     private final CachedResults results;
     private final AtomicLong unstored = new AtomicLong();
     private final AtomicLong warnedMinute = new AtomicLong(Long.MIN_VALUE);
 
     MethodCache(ConcordCache<Object, Object> cache, Transactions transactions, Outage outage) {
-        this.name = cache.getName();
+        super(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage);
         this.transactions = transactions;
-        this.outage = outage;
-        this.mode = cache.resultMode(Optional.empty(), Optional.empty());
+        
+        
         this.results = cache.results(this);
     }
 
@@ -203,24 +204,16 @@ final class MethodCache implements ResultPolicy {
         return isOffline()
                 ? CompletableFuture.completedFuture(false)
                 : write.<Object>thenApply(done -> true)
-                        .exceptionallyCompose(failure -> isTolerated(failure)
+                        .exceptionallyCompose(failure -> isToleratedOutage(failure)
                                 ? CompletableFuture.completedFuture(false)
                                 : CompletableFuture.failedFuture(failure));
     }
 
-    private boolean isTolerated(Throwable failure) {
-        return !mode.needsCluster() && outage.explains(name, failure);
-    }
+    
 
-    @Override
-    public Optional<ResultMode> mode() {
-        return Optional.of(mode);
-    }
+    
 
-    @Override
-    public boolean isOffline() {
-        return !mode.needsCluster() && outage.isPresent();
-    }
+    
 
     CompletableFuture<?> flush() {
         return logged(CompletableFuture.completedFuture(results).thenCompose(CachedResults::flush), "application");
@@ -245,7 +238,7 @@ final class MethodCache implements ResultPolicy {
     public boolean isMiss(Throwable failure) {
         return failure instanceof UnsupportedKeyException
                 || failure instanceof UndecodableException
-                || isTolerated(failure);
+                || isToleratedOutage(failure);
     }
 
     @Override

@@ -1,0 +1,90 @@
+package io.concord.cache;
+
+import io.concord.cache.store.Stages;
+import io.concord.cache.store.Relay;
+import io.concord.cache.store.Relay.Announcement;
+import io.concord.cache.store.Relay.Expected;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+
+/** The open announcements of one call or transaction, by their relays. Thread-safe. */
+final class Announcements {
+    private final Map<Relay, List<Announcement>> open = new LinkedHashMap<>();
+    private final BiFunction<Relay, List<Expected>, Announcement> beforeCommit;
+    private boolean isOver;
+
+    Announcements() {
+        this(Relay::announce);
+    }
+
+    Announcements(BiFunction<Relay, List<Expected>, Announcement> beforeCommit) {
+        this.beforeCommit = beforeCommit;
+    }
+
+    /** Returns an empty object for the next transaction, which announces in the same way. */
+    Announcements next() {
+        return new Announcements(beforeCommit);
+    }
+
+    CompletionStage<?> addBeforeCommit(List<Expected> changes) {
+        return add(changes, beforeCommit);
+    }
+
+    synchronized boolean isEmpty() {
+        return open.isEmpty();
+    }
+
+    /**
+     * Announces the changes of direct caches, and ignores the others. Completes when all have arrived.
+     *
+     * @param how such as {@link Relay#announce}
+     */
+    CompletionStage<?> add(List<Expected> changes, BiFunction<Relay, List<Expected>, Announcement> how) {
+        var byRelay = new LinkedHashMap<Relay, List<Expected>>();
+        for (var change : changes) {
+            var relay = change.store().relay();
+            if (relay != null) {
+                byRelay.computeIfAbsent(relay, first -> new ArrayList<>()).add(change);
+            }
+        }
+        var added = new ArrayList<Announcement>();
+        byRelay.forEach((relay, own) -> added.add(remember(relay, how.apply(relay, own))));
+        return Stages.all(added, Announcement::arrived);
+    }
+
+    /** An announcement can be late, because its caller has not waited for a lease. */
+    private Announcement remember(Relay relay, Announcement announcement) {
+        boolean isLate;
+        synchronized (this) {
+            open.computeIfAbsent(relay, first -> new ArrayList<>()).add(announcement);
+            isLate = isOver;
+        }
+        if (isLate) {
+            endRest();
+        }
+        return announcement;
+    }
+
+    /** See {@link Relay#atomically}. */
+    CompletionStage<Boolean> end(Relay relay, Runnable step) {
+        List<Announcement> ended;
+        synchronized (this) {
+            ended = open.remove(relay);
+        }
+        return relay.atomically(step, ended == null ? List.of() : ended);
+    }
+
+    /** Ends those that no eviction has followed. */
+    void endRest() {
+        List<Relay> relays;
+        synchronized (this) {
+            isOver = true;
+            relays = List.copyOf(open.keySet());
+        }
+        relays.forEach(relay -> end(relay, () -> {}));
+    }
+}

@@ -1,0 +1,126 @@
+package io.concord.cache;
+
+import io.concord.cache.store.Stages;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Relay;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends evictions so that the cluster applies them at one instant. No reader can then build an evicted page from a price that is
+ * not evicted yet. A recall of a lent entry, or a limit, can split a batch. The caller must then send it again.
+ */
+final class Batches {
+    /** Leaves room in the connection's batch for the version keys of local values. */
+    static final int EVICTIONS_MAX = 400;
+
+    /** Each split attempt still makes one more link of a chain of values right. */
+    private static final int ATTEMPTS_MAX = 4;
+
+    private Batches() {}
+
+    /**
+     * @param needsLog whether it cannot be a notice, even in a direct cache
+     * @param request must start its write on the calling thread
+     */
+    record Eviction(ResultStore store, Scope scope, boolean needsLog, Supplier<CompletionStage<?>> request) {
+        @Nullable Relay relay() {
+            return needsLog || scope instanceof Scope.Tagged ? null : store.relay();
+        }
+    }
+
+    /** Returns how often this many evictions are sent at most. A set that is too large for one batch is always split. */
+    static int attemptsFor(int evictions) {
+        return evictions > EVICTIONS_MAX ? 2 : Math.min(evictions, ATTEMPTS_MAX);
+    }
+
+    /**
+     * Completes when all have ended, with whether each cluster has applied its part at one instant. Fails only if an outage has
+     * kept them from starting.
+     *
+     * <p>A notice and a batch of the log cannot share an instant. So the notice is announced before the batch, and ends after it.
+     */
+    static CompletionStage<Boolean> send(List<Eviction> evictions, Announcements open) {
+        if (evictions.size() <= 1 && open.isEmpty()) {
+            return throughLog(evictions);
+        }
+        return Stages.all(evictions, eviction -> eviction.store().whenRouted()).thenCompose(routed -> {
+            var logged = new ArrayList<Eviction>();
+            var noticed = new LinkedHashMap<Relay, List<Eviction>>();
+            for (var eviction : evictions) {
+                var relay = eviction.relay();
+                (relay == null ? logged : noticed.computeIfAbsent(relay, first -> new ArrayList<>())).add(eviction);
+            }
+            if (logged.isEmpty() || noticed.isEmpty()) {
+                return logged.isEmpty() ? asNotices(noticed, open) : throughLog(logged);
+            }
+            var expected = noticed.values().stream()
+                    .flatMap(List::stream)
+                    .map(eviction -> new Relay.Expected(eviction.store(), eviction.scope(), true))
+                    .toList();
+            return open.add(expected, Relay::block)
+                    .thenCompose(confirmed -> throughLog(logged))
+                    .thenCompose(whole -> asNotices(noticed, open).thenApply(own -> whole && own));
+        });
+    }
+
+    private static CompletionStage<Boolean> asNotices(Map<Relay, List<Eviction>> byRelay, Announcements open) {
+        CompletionStage<Boolean> whole = Stages.DONE;
+        for (var part : byRelay.entrySet()) {
+            var started = new ArrayList<CompletableFuture<?>>();
+            var sent = open.end(part.getKey(), () -> part.getValue().forEach(eviction -> started.add(start(eviction))));
+            whole = whole.thenCombine(sent, Boolean::logicalAnd).thenCombine(ended(started), (all, ended) -> all);
+        }
+        return whole;
+    }
+
+    /** A single eviction finds its own way, which can be a notice. */
+    static CompletionStage<Boolean> throughLog(List<Eviction> evictions) {
+        if (evictions.size() <= 1) {
+            return ended(evictions.stream().map(Batches::start).toList());
+        }
+        var byConnection = new LinkedHashMap<Object, List<Eviction>>();
+        evictions.forEach(eviction -> byConnection
+                .computeIfAbsent(eviction.store().connection(), same -> new ArrayList<>())
+                .add(eviction));
+        CompletionStage<Boolean> whole = Stages.DONE;
+        for (var part : byConnection.values()) {
+            whole = whole.thenCombine(inWindows(part), Boolean::logicalAnd);
+        }
+        return whole;
+    }
+
+    private static CompletionStage<Boolean> inWindows(List<Eviction> all) {
+        var whole = atOnce(all.subList(0, Math.min(EVICTIONS_MAX, all.size())));
+        for (int from = EVICTIONS_MAX; from < all.size(); from += EVICTIONS_MAX) {
+            var window = all.subList(from, Math.min(from + EVICTIONS_MAX, all.size()));
+            whole = whole.thenCompose(before -> atOnce(window)).thenApply(own -> false);
+        }
+        return whole;
+    }
+
+    private static CompletionStage<Boolean> atOnce(List<Eviction> evictions) {
+        var started = new ArrayList<CompletableFuture<?>>();
+        return evictions
+                .get(0)
+                .store()
+                .atomically(() -> evictions.forEach(eviction -> started.add(start(eviction))))
+                .thenCombine(ended(started), (whole, ended) -> whole);
+    }
+
+    private static CompletableFuture<?> start(Eviction eviction) {
+        return Stages.DONE.thenCompose(now -> eviction.request().get());
+    }
+
+    private static CompletionStage<Boolean> ended(List<? extends CompletableFuture<?>> started) {
+        return CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new))
+                .handle((done, failure) -> true);
+    }
+}

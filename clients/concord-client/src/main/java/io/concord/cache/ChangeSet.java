@@ -1,0 +1,403 @@
+package io.concord.cache;
+
+import io.concord.cache.store.Stages;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Relay;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.cache.CacheChange.AfterRollback;
+import io.concord.cache.store.ResultStore.Held;
+import io.concord.cache.store.ResultStore.Slot;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of one call or transaction. It keeps the last change of each entry, answers the transaction's own reads, and sends
+ * the changes together. Spring and CDI fill it through {@link ResultCall}, and Hibernate directly. Thread-safe.
+ */
+public final class ChangeSet implements CacheTransaction.Changes {
+    /** A transaction with more changes or loads than this clears the cache instead of remembering more keys. */
+    private static final int TARGETS_MAX = 100_000;
+
+    private static final int PRIVATE_LOADS_MAX = 1_000;
+
+    /** The sets that must see their transaction's reads. While there are none, a hit need not look for its transaction. */
+    // Justification: static, because a set can have the caches of several managers.
+    private static final AtomicInteger WITH_PRIVATE_STATE = new AtomicInteger();
+
+    private final Map<Target, CacheChange> changes = new LinkedHashMap<>();
+
+    /** The shared entries that the transaction has filled, perhaps with uncommitted data. */
+    private final Set<Target> filled = new HashSet<>();
+
+    /** Like {@link #filled}, for values that only this instance has. */
+    private final Set<Target> filledLocally = new HashSet<>();
+
+    private final Map<Loaded, Load> privateLoads = new HashMap<>();
+    private final Set<ResultState> privatelyChanged = new HashSet<>();
+    private volatile Announcements announcements;
+
+    /** The changes that the next announcement includes, although the set does not have them yet. */
+    private final Set<Delivery.Expectation> expected = new LinkedHashSet<>();
+
+    private CompletionStage<?> awaitedAnnouncement = Stages.DONE;
+    private boolean hasAnnounced;
+    private boolean hasPrivateState;
+    private boolean isSettled = true;
+
+    private record Target(ResultState cache, Scope scope) {}
+
+    /** @param identity see {@link Slot#identity} */
+    private record Loaded(ResultState cache, Object identity) {}
+
+    /** A value that only this transaction may use, until its key changes after the stamp. */
+    record Load(Held value, long stamp) {}
+
+    /**
+     * The transaction's own state of an entry.
+     *
+     * @param isChanged whether the transaction must not use the cache's entry
+     * @param put the value that it has put
+     */
+    record Own(
+            boolean isChanged, @Nullable Held put, @Nullable Load load) {
+        static final Own NOTHING = new Own(false, null, null);
+    }
+
+    public ChangeSet() {
+        this(new Announcements());
+    }
+
+    private ChangeSet(Announcements announcements) {
+        this.announcements = announcements;
+    }
+
+    /** Returns a set that removes its local values from all instances before the commit, and keeps them out until its end. */
+    public static ChangeSet blocking() {
+        return new ChangeSet(new Announcements(Relay::blockForCommit));
+    }
+
+    static ChangeSet of(CacheTransaction transaction) {
+        return (ChangeSet) transaction.open().changes(ChangeSet::new);
+    }
+
+    static boolean anyHasPrivateState() {
+        return WITH_PRIVATE_STATE.get() != 0;
+    }
+
+    /** Looks into the transaction, and into the one around it. */
+    static Own ownState(@Nullable CacheTransaction transaction, ResultState cache, Slot slot) {
+        Load load = null;
+        Own changed = Own.NOTHING;
+        for (var each = transaction; each != null; each = each.outer()) {
+            var own = each.changes() instanceof ChangeSet set ? set.ownState(cache, slot) : Own.NOTHING;
+            load = load == null ? own.load() : load;
+            changed = changed.isChanged() ? changed : own;
+        }
+        return new Own(changed.isChanged(), changed.put(), load);
+    }
+
+    /** Returns the stamp after the transaction's last sent change of an entry, or 0. A put does not race with that change. */
+    static long stampOfOwnChange(@Nullable CacheTransaction transaction, ResultState cache, Scope scope) {
+        long stamp = 0;
+        for (var each = transaction; each != null; each = each.outer()) {
+            if (each.changes() instanceof ChangeSet set) {
+                stamp = Math.max(stamp, Math.max(set.stampAfter(cache, scope), set.stampAfter(cache, Scope.ALL)));
+            }
+        }
+        return stamp;
+    }
+
+    private synchronized long stampAfter(ResultState cache, Scope scope) {
+        var change = changes.get(new Target(cache, scope));
+        return change == null ? 0 : change.stampAfter;
+    }
+
+    private synchronized Own ownState(ResultState cache, Slot slot) {
+        if (!hasPrivateState) {
+            return Own.NOTHING;
+        }
+        var load = privateLoads.get(new Loaded(cache, slot.identity()));
+        if (!slot.isExact()) {
+            return new Own(privatelyChanged.contains(cache), null, load);
+        }
+        var target = new Target(cache, slot.scope());
+        var last = changes.getOrDefault(target, changes.get(new Target(cache, Scope.ALL)));
+        boolean isChanged = last != null && last.isPrivate;
+        return new Own(isChanged, last != null && isChanged && last.value instanceof Held held ? held : null, load);
+    }
+
+    /** Replaces the earlier changes that this one covers. */
+    public synchronized void add(CacheChange change) {
+        var target = new Target(change.cache, change.scope);
+        if (change.scope instanceof Scope.One && changes.size() >= TARGETS_MAX && !change.cache.store.keepsEntries()) {
+            change.first.complete(false);
+            add(clearInsteadOf(change));
+            return;
+        }
+        forgetLoads(change);
+        if (change.scope instanceof Scope.Tagged tagged) {
+            changes.values().stream()
+                    .filter(put -> put.value instanceof Held held && held.tags().contains(tagged.tag()))
+                    .forEach(put -> put.value = null);
+        } else if (change.scope instanceof Scope.All) {
+            List.copyOf(changes.keySet()).stream()
+                    .filter(other -> other.cache().equals(change.cache) && other.scope() instanceof Scope.One)
+                    .forEach(this::remove);
+        }
+        change.stampAfter = Math.max(change.stampAfter, stampAfter(change.cache, change.scope));
+        remove(target);
+        changes.put(target, change);
+        isSettled = false;
+        if (change.isPrivate) {
+            privatelyChanged.add(change.cache);
+            notePrivateState();
+        }
+    }
+
+    private static CacheChange clearInsteadOf(CacheChange change) {
+        var clear = CacheChange.evicting(change.cache, Scope.ALL, null);
+        clear.isPrivate = change.isPrivate;
+        return clear;
+    }
+
+    private void remove(Target target) {
+        var replaced = changes.remove(target);
+        if (replaced != null && !replaced.isSent) {
+            replaced.first.complete(false);
+        }
+    }
+
+    synchronized void forgetLoads(CacheChange change) {
+        if (change.scope instanceof Scope.One) {
+            privateLoads
+                    .keySet()
+                    .removeIf(loaded -> loaded.cache().equals(change.cache)
+                            && (loaded.identity().equals(change.scope) || !(loaded.identity() instanceof Scope)));
+        } else {
+            privateLoads.clear();
+        }
+    }
+
+    /** Notes an entry that a rollback must remove. */
+    synchronized void addFill(ResultState cache, Scope scope) {
+        var all = cache.store.isLocal() ? filledLocally : filled;
+        all.add(new Target(cache, all.size() < TARGETS_MAX || cache.store.keepsEntries() ? scope : Scope.ALL));
+    }
+
+    /** Forgets the change and the load of an entry that was overwritten since. Returns whether the set still clears its cache. */
+    synchronized boolean withdraw(ResultState cache, Slot slot) {
+        var target = new Target(cache, slot.scope());
+        remove(target);
+        filled.remove(target);
+        filledLocally.remove(target);
+        privateLoads.remove(new Loaded(cache, slot.identity()));
+        return changes.containsKey(new Target(cache, Scope.ALL));
+    }
+
+    /** Keeps a loaded value for this transaction only. Returns an action that drops the value. */
+    synchronized Runnable keepPrivately(ResultState cache, Slot slot, Load load) {
+        if (privateLoads.size() >= PRIVATE_LOADS_MAX) {
+            privateLoads.clear();
+        }
+        var loaded = new Loaded(cache, slot.identity());
+        privateLoads.put(loaded, load);
+        notePrivateState();
+        return () -> forget(loaded, load);
+    }
+
+    private synchronized void forget(Loaded loaded, Load load) {
+        privateLoads.remove(loaded, load);
+    }
+
+    private void notePrivateState() {
+        if (!hasPrivateState) {
+            hasPrivateState = true;
+            WITH_PRIVATE_STATE.incrementAndGet();
+        }
+    }
+
+    private void endPrivateState() {
+        changes.values().forEach(change -> change.isPrivate = false);
+        privateLoads.clear();
+        privatelyChanged.clear();
+        if (hasPrivateState) {
+            hasPrivateState = false;
+            WITH_PRIVATE_STATE.decrementAndGet();
+        }
+    }
+
+    @Override
+    public synchronized int size() {
+        return changes.size() + filled.size() + filledLocally.size() + (hasAnnounced ? 1 : 0);
+    }
+
+    @Override
+    public void copyTo(CacheTransaction other) {
+        List<CacheChange> ownChanges;
+        List<Target> ownFills;
+        synchronized (this) {
+            ownChanges = List.copyOf(changes.values());
+            ownFills = Stream.concat(filled.stream(), filledLocally.stream()).toList();
+        }
+        if (!ownChanges.isEmpty() || !ownFills.isEmpty()) {
+            var set = of(other);
+            ownChanges.forEach(change -> set.add(change.forOuterTransaction()));
+            ownFills.forEach(target -> set.addFill(target.cache(), target.scope()));
+        }
+    }
+
+    synchronized void expect(Delivery.Expectation change) {
+        expected.add(
+                expected.size() < Batches.EVICTIONS_MAX
+                        ? change
+                        : new Delivery.Expectation(change.cache(), Scope.ALL, false));
+    }
+
+    /** The changes that have acted at once are announced, too: a load can have stored their old values again. */
+    @Override
+    public void beforeCommit() {
+        List<CacheChange> unsent;
+        synchronized (this) {
+            shrink();
+            unsent = changes.values().stream().filter(change -> !change.isSent).toList();
+            changes.values().stream()
+                    .filter(change -> change.isSent && change.isDirect() && !change.cache.policy.isOffline())
+                    .forEach(change ->
+                            expected.add(new Delivery.Expectation(change.cache, change.scope, change.isCertain())));
+        }
+        sendFirst(unsent);
+    }
+
+    @Override
+    public CompletionStage<?> announce() {
+        return sendFirst(List.of());
+    }
+
+    private CompletionStage<?> sendFirst(List<CacheChange> unsent) {
+        List<Delivery.Expectation> due;
+        synchronized (this) {
+            due = List.copyOf(expected);
+            expected.clear();
+            if (due.isEmpty() && unsent.isEmpty()) {
+                return awaitedAnnouncement;
+            }
+            hasAnnounced = true;
+        }
+        var sent = Delivery.first(unsent, due, announcements);
+        synchronized (this) {
+            awaitedAnnouncement = due.isEmpty() ? awaitedAnnouncement : sent;
+            return awaitedAnnouncement;
+        }
+    }
+
+    @Override
+    public CompletionStage<?> settle() {
+        List<CacheChange> due;
+        synchronized (this) {
+            boolean isDue = !isSettled
+                    && (changes.size() > 1 || changes.values().stream().anyMatch(change -> !change.isSent));
+            isSettled = true;
+            endPrivateState();
+            due = isDue ? List.copyOf(changes.values()) : List.of();
+        }
+        due.forEach(change -> change.isAwaited = !change.isSent);
+        return sendLast(due);
+    }
+
+    @Override
+    public CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer) {
+        List<CacheChange> due;
+        synchronized (this) {
+            if (outcome != Outcome.COMMITTED) {
+                undo(outcome);
+            }
+            shrink();
+            endPrivateState();
+            due = List.copyOf(changes.values());
+        }
+        var sent = sendLast(due);
+        if (outer != null) {
+            copyTo(outer);
+        }
+        synchronized (this) {
+            changes.clear();
+            filled.clear();
+            filledLocally.clear();
+        }
+        return sent;
+    }
+
+    /** Removes the values that can hold uncommitted data. */
+    private void undo(Outcome outcome) {
+        for (var change : List.copyOf(changes.values())) {
+            if (change.afterRollback == AfterRollback.SKIP && outcome == Outcome.ROLLED_BACK) {
+                remove(new Target(change.cache, change.scope));
+            } else if (change.afterRollback != AfterRollback.STORE) {
+                change.discardValue(outcome == Outcome.ROLLED_BACK);
+            }
+        }
+        filledLocally.forEach(target -> target.cache().dropLocally(target.scope()));
+        filledLocally.stream().filter(target -> !target.cache().store.isLocal()).forEach(filled::add);
+        filled.forEach(target -> changes.putIfAbsent(target, CacheChange.evicting(target.cache(), target.scope(), null)));
+    }
+
+    /** A change whose caller does not wait for it any more leaves its failure to the policy. */
+    private CompletionStage<?> sendLast(List<CacheChange> due) {
+        Announcements ended;
+        synchronized (this) {
+            ended = announcements;
+            announcements = ended.next();
+            awaitedAnnouncement = Stages.DONE;
+            hasAnnounced = false;
+            expected.clear();
+        }
+        var unawaited = due.stream()
+                .filter(change -> !change.isAwaited || change.isSent)
+                .toList();
+        var ends = Delivery.last(due, ended);
+        return Stages.all(
+                unawaited, change -> change.cache.policy.atTransactionEnd(ends.getOrDefault(change, Stages.DONE)));
+    }
+
+    /** Makes a large set fit into one batch, by clearing the caches that may lose entries and have no puts. */
+    private void shrink() {
+        if (changes.size() <= Batches.EVICTIONS_MAX
+                || (changes.size() <= Relay.KEYS_MAX
+                        && changes.values().stream().allMatch(CacheChange::isDirect))) {
+            return;
+        }
+        var byCache = changes.values().stream()
+                .filter(change -> change.scope instanceof Scope.One)
+                .collect(Collectors.groupingBy(change -> change.cache));
+        var largestFirst = byCache.values().stream()
+                .filter(own -> own.size() > 1 && own.get(0).cache.store.mayLoseEntries())
+                .filter(own -> own.stream().allMatch(change -> change.value == null && !change.isNote))
+                .sorted((one, other) -> other.size() - one.size())
+                .toList();
+        int least = changes.size()
+                - largestFirst.stream().mapToInt(own -> own.size() - 1).sum();
+        for (var own : largestFirst) {
+            if (changes.size() > Batches.EVICTIONS_MAX
+                    && (least <= Batches.EVICTIONS_MAX || own.size() > Batches.EVICTIONS_MAX)) {
+                var unsent = own.stream().filter(change -> !change.isSent).toList();
+                var clear = clearInsteadOf(own.get(0));
+                clear.isAwaited = unsent.stream().anyMatch(change -> change.isAwaited);
+                own.forEach(change -> changes.remove(new Target(change.cache, change.scope)));
+                unsent.forEach(change ->
+                        clear.first.whenComplete((found, failure) -> Stages.complete(change.first, false, failure)));
+                add(clear);
+            }
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package io.concord.cache;
+
+import io.concord.spi.Failures;
+import io.concord.cache.store.Stages;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Relay;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way of some changes to the cluster: one batch of evictions, and then the values of the puts. Before a commit, the changes of
+ * direct caches are only announced.
+ */
+final class Delivery {
+    private final List<CacheChange> changes;
+    private final boolean isLast;
+    private final Announcements announcements;
+    private final Map<CacheChange, Throwable> failures = new ConcurrentHashMap<>();
+    private final Map<CacheChange, Boolean> found = new ConcurrentHashMap<>();
+    private final Set<CacheChange> announced = ConcurrentHashMap.newKeySet();
+
+    private Delivery(List<CacheChange> changes, boolean isLast, Announcements announcements) {
+        this.changes = changes;
+        this.isLast = isLast;
+        this.announcements = announcements;
+    }
+
+    /** Sends changes and ends the announcements. Returns the end of each change. This instance's reads of the entries wait until then. */
+    static Map<CacheChange, CompletionStage<Boolean>> last(List<CacheChange> changes, Announcements announcements) {
+        var delivery = new Delivery(changes, true, announcements);
+        var free = delivery.whenFree();
+        return delivery.start(() ->
+                free.thenCompose(ready -> delivery.evict(1)).whenComplete((done, failure) -> announcements.endRest()));
+    }
+
+    /**
+     * Sends the changes that precede a commit. No value is stored then, and a split harms only a note.
+     *
+     * @param expected further changes that follow the commit
+     * @return completes when the commit may begin; never fails
+     */
+    static CompletionStage<?> first(List<CacheChange> changes, List<Expectation> expected, Announcements announcements) {
+        var delivery = new Delivery(changes, false, announcements);
+        if (areDirect(changes, expected)) {
+            return delivery.announceOnly(expected);
+        }
+        var free = delivery.whenFree();
+        var done = new CompletableFuture<Boolean>();
+        delivery.start(() -> delivery.announce(expected, free).whenComplete((sent, failure) -> done.complete(true)));
+        return done;
+    }
+
+    private static boolean areDirect(List<CacheChange> changes, List<Expectation> expected) {
+        for (var change : changes) {
+            if (!change.isDirect() || !change.cache.isRouted()) {
+                return false;
+            }
+        }
+        for (var one : expected) {
+            if (!one.cache().isRouted()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** An announcement writes nothing, so no read waits for it. The transaction's end evicts, even after a failure. */
+    private CompletionStage<?> announceOnly(List<Expectation> expected) {
+        for (var change : changes) {
+            change.isSent = true;
+            change.cache.forget(change.scope);
+        }
+        return sendAnnouncements(expected).handle((arrived, failure) -> {
+            for (var change : changes) {
+                change.stampAfter = change.cache.store.stamp();
+                Stages.complete(change.first, false, failure);
+            }
+            return true;
+        });
+    }
+
+    private CompletionStage<?> sendAnnouncements(List<Expectation> expected) {
+        var all = new ArrayList<Relay.Expected>();
+        for (var change : changes) {
+            if (change.isDirect()) {
+                announced.add(change);
+                all.add(change.announced());
+            }
+        }
+        for (var one : expected) {
+            all.add(new Relay.Expected(one.cache().store, one.scope(), one.isCertain()));
+        }
+        return announcements.addBeforeCommit(all);
+    }
+
+    /** A change that follows a commit, see {@link Relay.Expected}. */
+    record Expectation(ResultState cache, Scope scope, boolean isCertain) {}
+
+    /** A batch does not keep the connection's order for each entry. Call this before the changes count as under way. */
+    private CompletionStage<?> whenFree() {
+        return changes.size() == 1 && announcements.isEmpty()
+                ? Stages.DONE
+                : Stages.all(changes, change -> change.cache.whenFree(change.scope, change.isOrdered()));
+    }
+
+    private CompletionStage<Boolean> announce(List<Expectation> expected, CompletionStage<?> free) {
+        var routed = CompletableFuture.allOf(
+                Stages.all(changes, change -> change.cache.store.whenRouted()),
+                Stages.all(expected, one -> one.cache().store.whenRouted()));
+        return routed.thenCompose(known -> {
+            var sent = sendAnnouncements(expected);
+            return announced.size() == changes.size()
+                    ? sent.thenApply(done -> true)
+                    : free.thenCompose(ready -> evict(1)).thenCombine(sent, (evicted, done) -> true);
+        });
+    }
+
+    private Map<CacheChange, CompletionStage<Boolean>> start(Supplier<CompletionStage<Boolean>> evictions) {
+        var evicted = new CompletableFuture<Boolean>();
+        var ends = new LinkedHashMap<CacheChange, CompletionStage<Boolean>>();
+        for (var change : changes) {
+            change.isSent = true;
+            Supplier<CompletionStage<Boolean>> write = () -> evicted.thenCompose(all -> finish(change));
+            var end = change.isOrdered()
+                    ? change.cache.change(change.scope, write)
+                    : change.cache.evict(change.scope, write);
+            end.whenComplete((result, failure) -> {
+                change.stampAfter = change.cache.store.stamp();
+                Stages.complete(change.first, result, failure);
+            });
+            ends.put(change, end);
+        }
+        Stages.of(evictions).whenComplete((done, failure) -> Stages.complete(evicted, true, failure));
+        return ends;
+    }
+
+    private CompletionStage<Boolean> evict(int attempt) {
+        var evictions = evictions();
+        var sent = isLast ? Batches.send(evictions, announcements) : Batches.throughLog(evictions);
+        return sent.thenCompose(whole -> {
+            if (failures.values().stream().anyMatch(Stages::isRetryable)) {
+                // A reader may rebuild an evicted entry from one whose eviction has failed.
+                changes.stream()
+                        .filter(change -> !change.isNote)
+                        .forEach(change -> change.cache.evictLater(change.scope));
+                return Stages.DONE;
+            }
+            boolean mustBeWhole = isLast || changes.stream().anyMatch(change -> change.isNote);
+            return whole || !mustBeWhole || attempt >= Batches.attemptsFor(evictions.size())
+                    ? Stages.DONE
+                    : evict(attempt + 1);
+        });
+    }
+
+    /** A clear invalidates the puts of its own set, too. So each put is checked before it, and takes a stamp after it. */
+    private List<Batches.Eviction> evictions() {
+        var puts = new ArrayList<CacheChange>();
+        var removals = new LinkedHashMap<Object, List<CacheChange>>();
+        var cleared = new HashSet<Object>();
+        for (var change : changes) {
+            if (failures.containsKey(change) || announced.contains(change)) {
+                continue;
+            }
+            // Each cache has the change of a tag, but one request serves all.
+            Object reach = change.scope instanceof Scope.Tagged ? change.cache.store.connection() : change.cache;
+            if (change.value != null) {
+                puts.add(change);
+            } else {
+                removals.computeIfAbsent(List.of(reach, change.scope), same -> new ArrayList<>())
+                        .add(change);
+            }
+            if (!(change.scope instanceof Scope.One)) {
+                cleared.add(change.cache);
+            }
+        }
+        var evictions = new ArrayList<Batches.Eviction>();
+        puts.forEach(put -> evictions.add(eviction(List.of(put), put::evict)));
+        removals.values().forEach(same -> evictions.add(eviction(same, same.get(0)::evict)));
+        puts.stream()
+                .filter(put -> cleared.contains(put.cache))
+                .forEach(put -> evictions.add(eviction(List.of(put), put::evictAgain)));
+        return evictions;
+    }
+
+    private Batches.Eviction eviction(List<CacheChange> served, Supplier<CompletionStage<Boolean>> request) {
+        return new Batches.Eviction(
+                served.get(0).cache.store,
+                served.get(0).scope,
+                served.get(0).needsLog,
+                () -> Stages.of(request)
+                        .whenComplete((existed, failure) -> served.forEach(change -> note(change, existed, failure))));
+    }
+
+    private void note(CacheChange change, @Nullable Boolean existed, @Nullable Throwable failure) {
+        if (failure == null) {
+            found.merge(change, Boolean.TRUE.equals(existed), Boolean::logicalOr);
+        } else {
+            change.value = null;
+            failures.put(change, Failures.cause(failure));
+        }
+    }
+
+    private CompletionStage<Boolean> finish(CacheChange change) {
+        var failure = failures.get(change);
+        if (failure != null) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        return (isLast ? change.store() : Stages.DONE).thenApply(stored -> found.getOrDefault(change, false));
+    }
+}

@@ -1,0 +1,177 @@
+package io.concord.cache;
+
+import io.concord.cache.store.Stages;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.ResultStore;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Remembers the evictions that a manager's failed changes leave behind, and resends them together until they arrive. Thread-safe. */
+public final class EvictionRetries {
+    /** More remembered evictions of one cache than this become one clear. */
+    static final int FAILED_MAX = 1_000;
+
+    /** The limit for a cache that must not be cleared. Its further changes are lost. */
+    private static final int FAILED_WITHOUT_CLEAR_MAX = 100_000;
+
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Set<Failed> affected = new LinkedHashSet<>();
+    private CompletableFuture<?> sending = Stages.DONE;
+    private boolean isRetrying;
+
+    // The progress outlives a failure, so that the evictions also end under a rate limit.
+    private final Set<Eviction> arrived = ConcurrentHashMap.newKeySet();
+    private List<Eviction> due = List.of();
+    private int attemptsLeft;
+
+    /** @param failure identifies one failure, so that an eviction settles only the failures before it */
+    private record Eviction(ResultStore store, Scope scope, Object failure) {}
+
+    /** The remembered evictions of one cache. */
+    final class Failed {
+        private final ResultStore store;
+        private final Map<Scope, Eviction> evictions = new LinkedHashMap<>();
+        private volatile boolean isEmpty = true;
+        private boolean hasOverflown;
+
+        Failed(ResultStore store) {
+            this.store = store;
+        }
+
+        boolean isEmpty() {
+            return isEmpty;
+        }
+
+        void add(Scope scope) {
+            synchronized (EvictionRetries.this) {
+                if (store.keepsEntries()) {
+                    addWithoutClear(scope);
+                } else {
+                    addOrClear(scope);
+                }
+                isEmpty = false;
+                affected.add(this);
+                if (!isRetrying) {
+                    retryLater(store);
+                }
+            }
+        }
+
+        private void addOrClear(Scope scope) {
+            boolean isCovered = (evictions.size() >= FAILED_MAX && !evictions.containsKey(scope))
+                    || evictions.containsKey(Scope.ALL);
+            if (isCovered) {
+                // A clear does not replace the eviction of a tag, which concerns other caches, too.
+                evictions.keySet().removeIf(Scope.One.class::isInstance);
+                evictions.put(Scope.ALL, new Eviction(store, Scope.ALL, new Object()));
+            }
+            if (!isCovered || (scope instanceof Scope.Tagged && evictions.size() < FAILED_MAX)) {
+                evictions.put(scope, new Eviction(store, scope, new Object()));
+            }
+        }
+
+        private void addWithoutClear(Scope scope) {
+            if (evictions.size() < FAILED_WITHOUT_CLEAR_MAX
+                    || scope instanceof Scope.All
+                    || evictions.containsKey(scope)) {
+                evictions.put(scope, new Eviction(store, scope, new Object()));
+            } else if (!hasOverflown) {
+                hasOverflown = true;
+                System.getLogger(EvictionRetries.class.getName())
+                        .log(
+                                System.Logger.Level.ERROR,
+                                "cache '" + store.name() + "' can hold stale values: more than "
+                                        + FAILED_WITHOUT_CLEAR_MAX
+                                        + " keys have changed during an outage, and evictable=false forbids a clear."
+                                        + " Clear the cache yourself if its values can be loaded again");
+            }
+        }
+
+        /** Fails if the cluster does not confirm the evictions. */
+        CompletionStage<Boolean> resend() {
+            return isEmpty ? Stages.DONE : send().thenCompose(sent -> resend());
+        }
+    }
+
+    private synchronized void retryLater(ResultStore timer) {
+        isRetrying = !affected.isEmpty();
+        if (isRetrying) {
+            timer.after(RETRY_NANOS, () -> send().whenComplete((sent, failure) -> retryLater(timer)));
+        }
+    }
+
+    /** Joins the attempt under way, or starts one. Fails if the cluster does not confirm the evictions. */
+    private CompletionStage<?> send() {
+        var sent = new CompletableFuture<Boolean>();
+        synchronized (this) {
+            if (!sending.isDone()) {
+                return sending;
+            }
+            sending = sent;
+        }
+        sendRest(false).whenComplete((done, failure) -> Stages.complete(sent, true, failure));
+        return sent;
+    }
+
+    private CompletionStage<Boolean> sendRest(boolean wereTogether) {
+        var rest = rest(wereTogether);
+        boolean areAll = arrived.isEmpty();
+        var failed = new AtomicReference<Throwable>();
+        var evictions = rest.stream()
+                .map(eviction -> new Batches.Eviction(
+                        eviction.store(),
+                        eviction.scope(),
+                        false,
+                        () -> Stages.of(() -> eviction.store().discard(eviction.scope()))
+                                .whenComplete((done, failure) -> {
+                                    if (failure == null || !Stages.isRetryable(failure)) {
+                                        arrived.add(eviction);
+                                    } else {
+                                        failed.set(failure);
+                                    }
+                                })))
+                .toList();
+        var announcements = new Announcements();
+        return rest.isEmpty()
+                ? Stages.DONE
+                : Batches.send(evictions, announcements)
+                        .whenComplete((whole, failure) -> announcements.endRest())
+                        .thenCompose(whole -> failed.get() == null
+                                ? sendRest(whole && areAll)
+                                : CompletableFuture.failedFuture(failed.get()));
+    }
+
+    /** Forgets the evictions once they have arrived together. A new one may belong to the others, so all are then sent again. */
+    private synchronized List<Eviction> rest(boolean wereTogether) {
+        var remembered = affected.stream()
+                .flatMap(cache -> cache.evictions.values().stream())
+                .toList();
+        if (!remembered.equals(due)) {
+            due = remembered;
+            attemptsLeft = Batches.attemptsFor(due.size());
+            arrived.clear();
+        } else if (!due.isEmpty() && arrived.size() == due.size()) {
+            attemptsLeft = wereTogether ? 0 : attemptsLeft - 1;
+            arrived.clear();
+        }
+        if (attemptsLeft == 0) {
+            for (var cache : affected) {
+                cache.evictions.clear();
+                cache.isEmpty = true;
+                cache.hasOverflown = false;
+            }
+            affected.clear();
+            due = List.of();
+        }
+        return due.stream().filter(eviction -> !arrived.contains(eviction)).toList();
+    }
+}

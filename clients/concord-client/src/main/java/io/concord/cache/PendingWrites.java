@@ -1,0 +1,43 @@
+package io.concord.cache;
+
+import io.concord.cache.store.Stages;
+import io.concord.cache.store.Scope;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Writes of one cache that are under way. Thread-safe. */
+final class PendingWrites {
+    private final Map<Scope, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+
+    boolean isEmpty() {
+        return underWay.isEmpty();
+    }
+
+    boolean concern(Scope entry) {
+        return underWay.containsKey(entry) || underWay.containsKey(Scope.ALL);
+    }
+
+    /** Tracks a write until it ends. The returned stage completes after that, so its caller finds the write settled. */
+    <T> CompletionStage<T> track(Scope scope, CompletionStage<T> write) {
+        if (write.toCompletableFuture().isDone()) {
+            return write;
+        }
+        var ended = new CompletableFuture<Boolean>();
+        var all = underWay.merge(scope, ended, CompletableFuture::allOf);
+        all.thenRun(() -> underWay.remove(scope, all));
+        return write.whenComplete((done, failure) -> ended.complete(true));
+    }
+
+    /** Completes when the writes that have begun so far and concern the scope have ended, with or without success. */
+    CompletionStage<?> ended(Scope scope) {
+        if (underWay.isEmpty()) {
+            return Stages.DONE;
+        }
+        return scope instanceof Scope.One
+                ? CompletableFuture.allOf(
+                        underWay.getOrDefault(scope, Stages.DONE), underWay.getOrDefault(Scope.ALL, Stages.DONE))
+                : CompletableFuture.allOf(underWay.values().toArray(CompletableFuture<?>[]::new));
+    }
+}

@@ -1,0 +1,234 @@
+package io.concord.cache;
+
+import io.concord.spi.Failures;
+import io.concord.cache.store.Stages;
+import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.ResultStore;
+import io.concord.core.model.Key;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.ResultStore.LoadOwner;
+import io.concord.cache.store.ResultStore.ReadResult;
+import io.concord.cache.store.ResultStore.Slot;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Orders this instance's reads and writes of one cache, whatever call they belong to. A read waits for the writes of its entry, and
+ * a change that fails is resent as an eviction. Thread-safe.
+ */
+public final class ResultState implements OwnWrites {
+    private static final int DETACHED_MAX = 64;
+    private static final int UNSTORED_MAX = 1_024;
+
+    final ResultStore store;
+    final ResultPolicy policy;
+
+    /** Keys whose last value could not be stored. */
+    final Set<Scope> unstored = ConcurrentHashMap.newKeySet();
+
+    /** Learns of each change before it starts. */
+    volatile Consumer<Scope> changeListener = scope -> {};
+
+    private final Set<Safeguard> safeguards;
+    private final EvictionRetries.Failed failed;
+    private final PendingWrites writes = new PendingWrites();
+
+    /** The writes that an eviction must not overtake. Evictions among themselves need no order. */
+    private final PendingWrites storing = new PendingWrites();
+
+    private final Semaphore detached = new Semaphore(DETACHED_MAX);
+
+    /** @param evictionRetries shared by the caches of a manager */
+    public ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries) {
+        this(store, policy, evictionRetries, EnumSet.allOf(Safeguard.class));
+    }
+
+    ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries, Set<Safeguard> safeguards) {
+        this.store = store;
+        this.policy = policy;
+        this.safeguards = safeguards;
+        this.failed = evictionRetries.new Failed(store);
+    }
+
+    @Override
+public ResultPolicy policy() {
+        return policy;
+    }
+
+    boolean has(Safeguard safeguard) {
+        return safeguards.contains(safeguard);
+    }
+
+    @Override
+    public boolean isSettled() {
+        return writes.isEmpty() && failed.isEmpty();
+    }
+
+    @Override
+    public boolean isSettled(Scope scope) {
+        return !writes.concern(scope) && failed.isEmpty();
+    }
+
+    
+
+    /** Does not count the read. */
+    CompletionStage<ReadResult> read(Slot slot, Supplier<CompletionStage<ReadResult>> read) {
+        if (policy.isOffline()) {
+            store.skipped();
+            return CompletableFuture.completedFuture(offline(slot));
+        }
+        var readResult = isSettled(slot.scope()) || !has(Safeguard.EVICT_BEFORE_READ)
+                ? read.get()
+                : whenSettled(slot.scope()).thenCompose(settled -> read.get());
+        return readResult.thenCompose(this::afterRead).exceptionally(failure -> {
+            store.notRead(failure);
+            if (!policy.isMiss(Failures.cause(failure))) {
+                throw new CompletionException(Failures.cause(failure));
+            }
+            return Stages.isOutage(failure) ? offline(slot) : new ReadResult(null, LoadOwner.UNDECIDED);
+        });
+    }
+
+    /** Each answer may raise the stamp, which later transactions begin with. */
+    private CompletionStage<ReadResult> afterRead(ReadResult result) {
+        store.stamp();
+        return result.value() == null
+                ? store.afterMiss().thenApply(current -> result)
+                : CompletableFuture.completedFuture(result);
+    }
+
+    private ReadResult offline(Slot slot) {
+        return new ReadResult(store.servesStale() ? slot.stale() : null, LoadOwner.OFFLINE);
+    }
+
+    private CompletionStage<?> whenSettled(Scope scope) {
+        return writes.ended(scope).thenCompose(ended -> failed.resend());
+    }
+
+    /** Runs the write of a loaded value. Its failure goes only to the policy. */
+    CompletionStage<FillResult> fill(Scope entry, Supplier<CompletionStage<FillResult>> write) {
+        return track(entry, Stages.of(write)).handle((filled, failure) -> {
+            if (failure == null || Stages.isOutage(failure)) {
+                unstored.remove(entry);
+            } else if (unstored.add(entry) && unstored.size() > UNSTORED_MAX) {
+                unstored.clear();
+            }
+            if (failure != null) {
+                notStored(failure);
+            }
+            return failure == null ? filled : FillResult.NOTHING;
+        });
+    }
+
+    /**
+     * Returns whether a fill continues without its caller. Its stamp keeps it from undoing a later change, and this instance's reads
+     * of the entry wait for it.
+     */
+    boolean detach(CompletionStage<?> fill, long stamp) {
+        if (stamp == 0 || !store.fillsInBackground() || !detached.tryAcquire()) {
+            return false;
+        }
+        fill.whenComplete((filled, failure) -> detached.release());
+        return true;
+    }
+
+    void notStored(Throwable failure) {
+        store.notStored(failure);
+        policy.notStored(Failures.cause(failure));
+    }
+
+    <T> CompletionStage<T> afterEarlierChanges(Scope entry, Supplier<CompletionStage<T>> write) {
+        return track(entry, whenSettled(entry).thenCompose(settled -> write.get()));
+    }
+
+    private <T> CompletionStage<T> track(Scope scope, CompletionStage<T> write) {
+        return writes.track(scope, storing.track(scope, write));
+    }
+
+    /** Runs a write that invalidates the scope. If it fails, the old values go as soon as possible. */
+    <T> CompletionStage<T> change(Scope scope, Supplier<CompletionStage<T>> write) {
+        return track(scope, started(scope, write));
+    }
+
+    /** Like {@link #change}, for a write that stores no value. */
+    <T> CompletionStage<T> evict(Scope scope, Supplier<CompletionStage<T>> write) {
+        return writes.track(scope, started(scope, write));
+    }
+
+    /** Drops this instance's values and loads, before a change. */
+    void forget(Scope scope) {
+        changeListener.accept(scope);
+        store.forget(scope);
+    }
+
+    /** See {@link ResultStore#dropLocally}. */
+    void dropLocally(Scope scope) {
+        changeListener.accept(scope);
+        store.dropLocally(scope);
+    }
+
+    /** Returns whether {@link ResultStore#relay} is current. */
+    boolean isRouted() {
+        var routed = store.whenRouted().toCompletableFuture();
+        return routed.isDone() && !routed.isCompletedExceptionally();
+    }
+
+    private <T> CompletionStage<T> started(Scope scope, Supplier<CompletionStage<T>> write) {
+        forget(scope);
+        return Stages.of(write)
+                .whenComplete((done, failure) -> store.stamp())
+                .exceptionallyCompose(failure ->
+                        removeAfter(failure, scope).thenCompose(removed -> CompletableFuture.failedFuture(failure)));
+    }
+
+    /** Removes the old value after a failed change, now or later. Fails if the value is still there. */
+    private CompletionStage<Boolean> removeAfter(Throwable failure, Scope scope) {
+        var removed = Stages.isOutage(failure)
+                ? CompletableFuture.<Boolean>failedFuture(failure)
+                : Stages.of(() -> discardUnless(!has(Safeguard.REMOVE_IF_NOT_STORED), scope));
+        return removed.whenComplete((done, again) -> {
+            if (again != null && Stages.isRetryable(again)) {
+                evictLater(scope);
+            }
+        });
+    }
+
+    /** Completes with {@code keep}. */
+    CompletionStage<Boolean> discardUnless(boolean keep, Scope scope) {
+        return keep ? Stages.DONE : store.discard(scope).thenApply(done -> false);
+    }
+
+    /** Completes when a write can go out at once, and cannot overtake an earlier one of this instance that it depends on. */
+    CompletionStage<?> whenFree(Scope scope, boolean stores) {
+        return (stores ? writes : storing).ended(scope).thenCompose(ended -> store.whenOpen());
+    }
+
+    public CompletionStage<?> beforeTagEviction() {
+        // With stamps, the cluster refuses exactly the loads that have the tag.
+        if (store.stamp() == 0) {
+            changeListener.accept(Scope.ALL);
+        }
+        return writes.ended(Scope.ALL);
+    }
+
+    public void evictLater(Scope scope) {
+        store.forget(scope);
+        if (has(Safeguard.REMEMBER_EVICTIONS)) {
+            failed.add(scope);
+        }
+    }
+
+    @Override
+public CompletionStage<?> flush() {
+        return whenSettled(Scope.ALL);
+    }
+}

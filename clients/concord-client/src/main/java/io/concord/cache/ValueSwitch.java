@@ -1,0 +1,31 @@
+package io.concord.cache;
+
+import io.concord.cache.local.LocalEntries;
+import io.concord.cache.local.LocalValues;
+import io.concord.cache.shared.SharedValues;
+import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.ValueStore;
+import io.concord.jcache.api.LocalState;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses between local and shared values. A cache with {@code values=local} shares them while the cluster is below format level 4. */
+final class ValueSwitch {
+    private final SharedValues shared;
+    private final @Nullable LocalEntries entries;
+    private final @Nullable LocalValues local;
+
+    /** @param entries null for a cache with {@code values=shared} */
+    ValueSwitch(SharedValues shared, @Nullable LocalEntries entries, OwnWrites writes) {
+        this.shared = shared;
+        this.entries = entries;
+        this.local = entries == null ? null : new LocalValues(entries, writes, () -> isLocal() ? Optional.empty() : Optional.of(shared));
+    }
+
+    boolean isLocal() { return entries != null && entries.isLocal(); }
+
+    /** An operation asks once, because the answer can change at any time. */
+    ValueStore current() { return local != null && isLocal() ? local : shared; }
+
+    Optional<LocalState> localState() { return Optional.ofNullable(local).map(LocalValues::state); }
+}

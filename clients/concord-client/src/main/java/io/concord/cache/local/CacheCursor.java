@@ -1,0 +1,38 @@
+package io.concord.cache.local;
+
+import io.concord.core.operation.Position;
+
+/** The cluster's state of one local cache, as far as this instance has applied it. Changed under the lock of the {@link Subscriber}. */
+final class CacheCursor {
+    /** How the cluster takes the evictions of a cache. */
+    enum Mode {
+        UNKNOWN,
+        /** The cluster records none, until the cache is opened. */
+        CLOSED,
+        LOGGED,
+        DIRECT
+    }
+
+    volatile Mode mode = Mode.UNKNOWN;
+
+    /** Whether no call has read or changed the cache. */
+    volatile boolean isUnused = true;
+
+    /** The stamp for a load while the cache is not subscribed. */
+    volatile long stamp;
+
+    /** All invalidations up to here are applied. The position of a lease counts, too. */
+    Position position = Position.BEGINNING;
+
+    /** The newest answer that has told the mode and the announcements. */
+    Position described = Position.BEGINNING;
+
+    /** The tick of this instance's last notice. Its puts have that stamp, whatever it had not applied by then. */
+    long ownTick;
+
+    void reset() {
+        mode = Mode.UNKNOWN;
+        position = Position.BEGINNING;
+        described = Position.BEGINNING;
+    }
+}

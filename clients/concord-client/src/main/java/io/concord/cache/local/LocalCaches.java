@@ -1,0 +1,203 @@
+package io.concord.cache.local;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.model.Tag;
+import io.concord.core.operation.Position;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.cache.operation.Stamps;
+import io.concord.cache.store.OwnWrites;
+import io.concord.transport.StoreConnection;
+import io.concord.transport.runtime.Timer;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** The parts that the local caches of one connection share. They send nothing until a cache or a transaction asks. Thread-safe. */
+public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
+    private static final long JOIN_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long DELIVERY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long UPGRADE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    final Subscriber subscriber;
+    final CatchUp catchUp;
+    final Notifier notifier;
+    private final StoreConnection connection;
+    private final Timer timer;
+    private final Outbox outbox;
+    private final Stamps stamps;
+    private final Map<LocalCache, List<OwnWrites>> writers = new ConcurrentHashMap<>();
+    private final AtomicLong term = new AtomicLong();
+    private final AtomicLong recovery = new AtomicLong();
+    private final AtomicLong upgradeCheckNanos;
+    private final AtomicBoolean isJoinDue = new AtomicBoolean();
+
+    public LocalCaches(StoreConnection connection, Timer timer) {
+        this(connection, timer, EnumSet.allOf(SubscriberSafeguard.class));
+    }
+
+    LocalCaches(StoreConnection connection, Timer timer, Set<SubscriberSafeguard> safeguards) {
+        this.connection = connection;
+        this.timer = timer;
+        this.stamps = new Stamps(connection, this);
+        this.subscriber = new Subscriber(connection, timer, safeguards, this::follow);
+        this.catchUp = new CatchUp(subscriber, timer);
+        this.outbox = new Outbox(subscriber, catchUp, timer);
+        this.notifier = new Notifier(subscriber, outbox, timer);
+        this.upgradeCheckNanos = new AtomicLong(connection.nanoTime() + UPGRADE_CHECK_NANOS);
+        connection.onNewCluster(() -> subscriber.restart(subscriber.state(), true, false));
+    }
+
+    public Stamps stamps() {
+        return stamps;
+    }
+
+    @Override
+    public long applied() {
+        return subscriber.applied();
+    }
+
+    @Override
+    public CompletionStage<?> applyAll() {
+        return applied() == Long.MAX_VALUE ? CompletableFuture.completedFuture(true) : locate();
+    }
+
+    /** Learns the leader's position, from which a new cache dates the loads of transactions that have begun by then. Never fails. */
+    public CompletionStage<?> locate() {
+        return catchUp.of(null).handle((proof, failure) -> true);
+    }
+
+    LocalCache open(Namespace namespace, long entriesMax) {
+        return subscriber.open(namespace, entriesMax);
+    }
+
+    /** Lets a recovery wait for the changes of a cache. */
+    void deliverFrom(OwnWrites writer, LocalCache cache) {
+        writers.computeIfAbsent(cache, first -> new CopyOnWriteArrayList<>()).add(writer);
+    }
+
+    void close(LocalCache cache) {
+        writers.remove(cache);
+        subscriber.close(cache);
+    }
+
+    /** See {@link Subscriber#admitsFirstCall}. All caches that begin at about the same time join with one request. */
+    boolean admitsFirstCall(LocalCache cache) {
+        boolean admits = cache.cursor.isUnused && subscriber.admitsFirstCall(cache);
+        if (admits && isJoinDue.compareAndSet(false, true)) {
+            timer.after(JOIN_DELAY_NANOS, () -> {
+                isJoinDue.set(false);
+                subscriber.anyUnknown().ifPresent(catchUp::of);
+            });
+        }
+        return admits;
+    }
+
+    /** Returns the number of this instance's values with a tag. */
+    public long count(Tag tag) {
+        return writers.keySet().stream()
+                .mapToLong(cache -> cache.count(tag.fingerprint(), connection.nanoTime()))
+                .sum();
+    }
+
+    /** Drops the values of all caches. */
+    public void dropValues() {
+        subscriber.step(now -> subscriber.reader.caches().forEach(LocalCache::dropAll));
+    }
+
+    private void follow() {
+        stamps.now();
+        long newest = subscriber.term();
+        if (term.getAndSet(newest) != newest) {
+            outbox.follow(newest);
+            notifier.repeatAnnouncements();
+        }
+        long present = subscriber.recovery();
+        if (recovery.getAndSet(present) != present && present != 0) {
+            deliver(present);
+        }
+        var state = subscriber.state();
+        if (!state.isRelayed && applied() != Long.MAX_VALUE) {
+            checkUpgrade(state);
+        }
+    }
+
+    /** Reports to the leader once no call takes the cluster for unavailable, and all evictions of the outage have arrived. */
+    private void deliver(long id) {
+        if (subscriber.recovery() != id) {
+            return;
+        }
+        var asking = subscriber.state();
+        var all = writers.values().stream().flatMap(List::stream).toList();
+        boolean isOffline = all.stream().anyMatch(writer -> writer.policy().isOffline());
+        var delivered = isOffline
+                ? CompletableFuture.failedFuture(new IllegalStateException("the outage has not ended here"))
+                : CompletableFuture.allOf(Stream.concat(
+                                Stream.of(notifier.repeatAnnouncements()),
+                                all.stream()
+                                        .filter(writer -> !writer.isSettled())
+                                        .map(OwnWrites::flush))
+                        .map(CompletionStage::toCompletableFuture)
+                        .toArray(CompletableFuture<?>[]::new));
+        delivered.whenComplete((done, failure) -> {
+            if (failure == null) {
+                subscriber.step(now -> asking.delivered = Math.max(asking.delivered, id));
+                locate();
+            } else {
+                timer.after(DELIVERY_RETRY_NANOS, () -> deliver(id));
+            }
+        });
+    }
+
+    /** A subscriber without notices keeps its caches in the log, so it joins anew after the cluster's upgrade. */
+    private void checkUpgrade(SubscriberState state) {
+        long due = upgradeCheckNanos.get();
+        long now = connection.nanoTime();
+        if (now - due >= 0 && upgradeCheckNanos.compareAndSet(due, now + UPGRADE_CHECK_NANOS)) {
+            var nothing = new Position(Long.MAX_VALUE, 0, 0);
+            connection
+                    .read(new BatchOperation.Listen(Subscribe.JOIN, "reader", nothing, List.of(), true, 0))
+                    .thenRun(() -> subscriber.restart(state, true, true));
+        }
+    }
+
+    /** Ends the lease, and lets the next call join under a new name. */
+    public void rename() {
+        subscriber.step(now -> subscriber.state().rename(connection.newClientName()));
+    }
+
+    @Override
+    public void close() {
+        leave(() -> List.copyOf(subscriber.reader.caches()).forEach(subscriber.reader::close));
+        outbox.close();
+    }
+
+    /** Leaves until the next call. Waits until the cluster knows it, but no longer than writers would wait otherwise. */
+    public void leave() {
+        leave(() -> {});
+    }
+
+    private void leave(Runnable underLock) {
+        notifier.close();
+        var ended = outbox.flush();
+        subscriber.step(now -> {
+            underLock.run();
+            subscriber.state().leave();
+        });
+        catchUp.ended()
+                .thenCompose(joined -> subscriber.farewells())
+                .thenCombine(ended, (left, sent) -> true)
+                .toCompletableFuture()
+                .completeOnTimeout(false, Subscribe.LEASE_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,278 @@
+package io.concord.cache.local;
+
+import io.concord.jcache.api.CallContext;
+import io.concord.cache.store.ValueStore;
+import java.util.function.Supplier;
+import java.util.Optional;
+import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
+
+import io.concord.core.model.Tags;
+import io.concord.jcache.api.DerivedValue;
+import io.concord.jcache.codec.LocalKeys;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.CallerThread;
+import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.ResultStore.Held;
+import io.concord.cache.store.ResultStore.LoadOwner;
+import io.concord.cache.store.ResultStore.ReadResult;
+import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.Scope;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One local value, as one call uses it. A call that finds the cluster too old continues with the shared entry.
+ *
+ * @param mayBeLoad whether its puts are {@link DirectPuts}
+ * @param replacement see {@link LocalValues#LocalValues}
+ */
+public record LocalSlot(
+        LocalEntries entries, OwnWrites state, Object key, LocalKeys.Named named, Caller caller, boolean mayBeLoad, Supplier<Optional<ValueStore>> replacement) implements Slot {
+ private static final CallContext ANY_TYPE = new CallContext() {};
+
+    @Override
+    public Scope scope() {
+        return new Scope.One(named.name(), named);
+    }
+
+    @Override
+    public Object identity() {
+        return named.isExact() ? scope() : named;
+    }
+
+    @Override
+    public boolean isExact() {
+        return named.isExact();
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return caller.isWaiting();
+    }
+
+    private Optional<Slot> replaced() { return replacement.get().map(other -> other.slot(key, caller, ANY_TYPE)); }
+
+    @Override
+    public CompletionStage<ReadResult> read() {
+        return entries.whenReadable()
+                .thenCompose(valid -> replaced().map(Slot::read).orElseGet(() -> CompletableFuture.completedFuture(
+                                valid
+                                        ? new ReadResult(value(), LoadOwner.EACH_INSTANCE)
+                                        : new ReadResult(null, LoadOwner.OFFLINE))
+                        ));
+    }
+
+    /** Any pending change may concern an inexact key. */
+    private @Nullable Object value() {
+        return named.isExact() || state.isSettled() ? entries.find(named.key()) : null;
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return value() != null;
+    }
+
+    @Override
+    public boolean isInvalidatedSince(long stamp) {
+        return isInvalidatedSince(stamp, Tags.NONE);
+    }
+
+    private boolean isInvalidatedSince(long stamp, Tags tags) {
+        return entries.cache.refuses(entries.fingerprints(named, tags), stamp, NO_DIGEST);
+    }
+
+    @Override
+    public boolean loadsAtOnce() {
+        return !(caller instanceof CallerThread);
+    }
+
+    @Override
+    public @Nullable Object stale() {
+        var value = entries.find(named.key());
+        if (value != null) {
+            entries.cache.staleHits.increment();
+        }
+        return value;
+    }
+
+    @Override
+    public CompletionStage<ReadResult> claim(long loader, int millis) {
+        return read();
+    }
+
+    @Override
+    public void release(long loader) {
+        // Each instance loads for itself, so the cluster has no claim.
+    }
+
+    @Override
+    public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
+        var other = replaced(); if (other.isPresent()) { return other.get().fill(value, tags, stamp, replacing);
+        }
+        var weighed = weighed(value, tags);
+        if (!replacing) {
+            return CompletableFuture.completedFuture(new FillResult(keepLoaded(weighed, stamp), null));
+        }
+        var own = digested(weighed);
+        return evict(own, stamp, new VersionStamps()).thenApply(evicted -> new FillResult(keep(own, evicted), null));
+    }
+
+    /** A put of an equal value has not outdated the load. Only that rare case pays for a digest. */
+    private boolean keepLoaded(LocalValue value, long stamp) {
+        return entries.keep(named, value, stamp, false)
+                || (entries.cache.changed.hasOtherPut(named.name().fingerprint(), NO_DIGEST)
+                        && entries.keep(named, digested(value), stamp, false));
+    }
+
+    private LocalValue weighed(Object value, Set<String> tags) {
+        var plain = DerivedValue.plain(value);
+        long weight = entries.weigh(key, plain, () -> state.policy().weight(key, plain));
+        return new LocalValue(value, tags.isEmpty() ? Tags.NONE : Tags.of(tags), weight, NO_DIGEST);
+    }
+
+    private LocalValue digested(LocalValue value) {
+        return named.isExact() ? value.withDigest(value.digestFor(named.name())) : value;
+    }
+
+    /** Call it before a put that {@link #mayBeLoad}. */
+    void watchPut(Object value) {
+        if (state.isSettled(scope()) && entries.find(named.key()) == null) {
+            entries.directPuts.missing(named, value, entries.subscription.isDirect(), entries.clock());
+        }
+    }
+
+    /** Keeps the value with exactly the stamp of its eviction. A later stamp could hide another instance's change. */
+    @Override
+    public CompletionStage<?> put(Object value, Set<String> tags) {
+        var own = digested(weighed(value, tags));
+        long changes = entries.changes.get();
+        return evict(own, Held.ANY_TIME, new VersionStamps())
+                .<Object>thenApply(stamp -> keep(own, stamp))
+                .exceptionallyCompose(failure -> {
+                    var other = replaced(); if (other.isEmpty()) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    // This put is late now, and must not undo a change that has passed it.
+                    return (changes == entries.changes.get() ? other.get().put(value, tags) : remove())
+                            .thenApply(done -> true);
+                });
+    }
+
+    @Override
+    public Held hold(Object value, Set<String> tags) {
+        var weighed = weighed(value, tags);
+        var own = new VersionStamps();
+        return new Held() {
+            /** Gets its digest after the commit, because a flush can still change an entity. */
+            private volatile LocalValue sent = weighed;
+
+            @Override
+            public boolean sparesEqualValues() {
+                return named.isExact();
+            }
+
+            @Override
+            public Set<String> tags() {
+                return tags;
+            }
+
+            @Override
+            public Object read() {
+                return value;
+            }
+
+            @Override
+            public CompletionStage<Boolean> isUnchangedSince(long stamp) {
+                return entries.whenValid().thenApply(valid -> valid && !isInvalidatedSince(stamp, weighed.tags()));
+            }
+
+            @Override
+            public CompletionStage<Long> evict(long since) {
+                sent = digested(weighed);
+                return LocalSlot.this
+                        .evict(sent, since, own)
+                        .exceptionallyCompose(failure -> replacement.get().isEmpty()
+                                ? CompletableFuture.failedFuture(failure)
+                                : remove().thenApply(found -> CHANGED));
+            }
+
+            @Override
+            public CompletionStage<?> store(long stamp) {
+                return CompletableFuture.completedFuture(keep(sent, stamp));
+            }
+        };
+    }
+
+    /** The stamps of the version keys that one put has sent. */
+    private static final class VersionStamps {
+        final Set<Long> stamps = ConcurrentHashMap.newKeySet();
+
+        boolean areAllBetween(long from, long to) {
+            return LongStream.range(from + 1, to).allMatch(stamps::contains);
+        }
+    }
+
+    /** See {@link Held#evict}. */
+    private CompletionStage<Long> evict(LocalValue value, long since, VersionStamps own) {
+        var check = new OwnChange.Check(entries.fingerprints(named, value.tags()), since, false, value.digest());
+        return entries.evict(scope(), check, stamp -> stamp, () -> evictThroughLog(value.tags(), since, own));
+    }
+
+    private CompletionStage<Long> evictThroughLog(Tags tags, long since, VersionStamps own) {
+        boolean isChecked = since != Held.ANY_TIME;
+        return entries.withVersions(
+                        named,
+                        !isChecked,
+                        own.stamps::add,
+                        () -> entries.subscription.invalidate(named.name(), tags, Math.max(0, since)))
+                .thenApply(evicted -> isChecked
+                                && (!evicted.unchanged()
+                                        || (!own.areAllBetween(since, evicted.stamp())
+                                                && mayHaveOtherName(since, evicted.stamp())))
+                        ? Held.CHANGED
+                        : evicted.stamp());
+    }
+
+    /** Returns whether the key may have changed between two stamps under another name. The cluster checks only this one. */
+    private boolean mayHaveOtherName(long from, long to) {
+        return !named.isExact()
+                || (named.twin() != null
+                        && entries.isInvalidatedSince(named.twin().fingerprint(), from))
+                || (named.version() != 0
+                        && (entries.cache.stamp() < to
+                                || entries.isInvalidatedSince(entries.versions.fingerprint(), from)));
+    }
+
+    /** Stores a loaded value instead of an older one, unless the key was invalidated after the stamp. */
+    public boolean replace(Object value, long stamp) {
+        return entries.keep(named, weighed(value, Set.of()), stamp, true);
+    }
+
+    private boolean keep(LocalValue value, long stamp) {
+        boolean kept = stamp != Held.CHANGED && entries.keep(named, value, stamp, true);
+        if (kept && mayBeLoad) {
+            entries.directPuts.stored(named, value.digest(), entries.clock());
+        }
+        return kept;
+    }
+
+    /** Stores the value unless this instance has one. Only after {@link LocalEntries#whenValid}. */
+    FillResult create(Object value, Set<String> tags) {
+        entries.cache.warnOnce(
+                "has local values, so putIfAbsent is atomic only within each instance",
+                "use values=shared if instances must agree");
+        boolean stored = entries.keep(named, weighed(value, tags), entries.stamp(), false);
+        return new FillResult(stored, stored ? null : entries.find(named.key()));
+    }
+
+    @Override
+    public CompletionStage<Boolean> remove() {
+        entries.cluster.requireOpen();
+        return entries.remove(scope(), () -> entries.withVersions(named, () -> entries.cluster.remove(key, named.name())));
+    }
+}

@@ -1,0 +1,119 @@
+package io.concord.cache.local;
+
+import io.concord.cache.statistics.CacheStatistics;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.ValueStore;
+import io.concord.core.model.Key;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.LocalState;
+import io.concord.transport.StoreConnection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The values of a cache with {@code values=local}: the application's own objects, which only this instance has. */
+public final class LocalValues implements ValueStore {
+    private final LocalEntries entries;
+    private final LocalCache cache;
+    private final StoreConnection connection;
+    private final CacheStatistics statistics;
+    private final OwnWrites writes;
+    private final Supplier<Optional<ValueStore>> replacement;
+
+    /** @param replacement gives the store in which a call continues if it learns that the cluster is too old for local values */
+    public LocalValues(LocalEntries entries, OwnWrites writes, Supplier<Optional<ValueStore>> replacement) {
+        this.entries = entries;
+        this.cache = entries.cache;
+        this.connection = entries.subscription.connection();
+        this.statistics = entries.cluster.background().wiring().statistics();
+        this.writes = writes;
+        this.replacement = replacement;
+    }
+
+    public LocalState state() { return new LocalView(entries, writes); }
+
+    /** Takes no lock, and allocates nothing. */
+    @Override
+    public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
+        long now = connection.nanoTime();
+        if (!cache.isLeased(now)) { return null; }
+        boolean settled = writes.isSettled();
+        var stored = entries.cluster.stored(key);
+        var entry = cache.find(stored, now);
+        if (entry == null) { return settled && ifAbsent != null ? missed(ifAbsent) : null; }
+        if (!settled && !isUntouched(entry, stored, now)) { return null; }
+        cache.hits.increment();
+        statistics.localHit();
+        return entry.value();
+    }
+
+    private Object missed(Object answer) {
+        statistics.localMiss();
+        return answer;
+    }
+
+    /** A change can end between the lookup and the test, so the entry must still be there afterwards. */
+    private boolean isUntouched(LocalMap.Entry entry, Object storedKey, long now) {
+        return entry.fingerprints()[0] != LocalCache.ANY_KEY && writes.isSettled(entries.name(entry, storedKey)) && cache.find(storedKey, now) == entry;
+    }
+
+    @Override
+    public LocalSlot slot(Object key, Caller caller, CallContext call) {
+        return new LocalSlot(entries, writes, key, entries.named(key), caller, false, replacement);
+    }
+
+    @Override
+    public Slot slotToPut(Object key, Object value, Caller caller, CallContext call) {
+        var slot = new LocalSlot(entries, writes, key, entries.named(key), caller, true, replacement);
+        slot.watchPut(value);
+        return slot;
+    }
+
+    @Override
+    public List<Key> aliases(Slot slot) { return entries.keys().aliases(((LocalSlot) slot).named()); }
+
+    @Override
+    public CompletionStage<Boolean> removeAlias(Object key, Key alias) {
+        return entries.discard(new Scope.One(alias)).thenApply(done -> false);
+    }
+
+    @Override
+    public CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags) {
+        return entries.whenValid().thenCompose(valid -> replacement.get()
+            .map(other -> other.create(slot, value, tags))
+            .orElseGet(() -> CompletableFuture.completedFuture(valid ? ((LocalSlot) slot).create(value, tags) : FillResult.NOTHING)));
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotKey(Object key) { return entries.keys().snapshot(key); }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotValue(Object value) { return () -> value; }
+
+    @Override
+    public CompletionStage<Boolean> evict(Object key, Supplier<CompletionStage<Boolean>> eviction) {
+        long since = System.nanoTime();
+        boolean had = entries.find(entries.cluster.stored(key)) != null;
+        return eviction.get().thenApply(found -> {
+            statistics.removals(had && !found ? 1 : 0, since);
+            return had || found;
+        });
+    }
+
+    @Override
+    public CompletionStage<Boolean> clear(Supplier<CompletionStage<Boolean>> eviction) {
+        boolean had = cache.localEntries() != 0;
+        return eviction.get().thenApply(found -> had || found);
+    }
+
+    @Override
+    public CompletionStage<?> refreshStamp() { return entries.whenValid(); }
+}

@@ -1,0 +1,73 @@
+package io.concord.cache.local;
+
+import io.concord.jcache.api.LocalState;
+import io.concord.cache.operation.StoredFollowedKeys;
+import io.concord.cache.store.OwnWrites;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Shows an adapter the state of a local cache. */
+public record LocalView(LocalEntries entries, OwnWrites state) implements LocalState {
+    @Override
+    public FollowedKeys followedKeys() {
+        return new StoredFollowedKeys(entries.subscription.connection(), entries.cache.namespace());
+    }
+
+    @Override
+    public KeyChanges changesOf(Object key) {
+        var name = entries.keys().name(entries.cluster.stored(key)).name();
+        int fingerprint = name.fingerprint();
+        return new KeyChanges() {
+            @Override
+            public boolean isChangedSince(long stamp) {
+                return entries.isInvalidatedSince(fingerprint, stamp);
+            }
+
+            @Override
+            public boolean isSettled() {
+                return state.isSettled(name);
+            }
+        };
+    }
+
+    @Override
+    public long version() {
+        return state.isSettled() ? entries.cache.changed.version() : -1;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return entries.isLeased();
+    }
+
+    /** A notice is applied before it is sent. */
+    @Override
+    public CompletionStage<?> applyOwnChanges() {
+        return entries.subscription.isDirect() ? CompletableFuture.completedFuture(true) : entries.cluster.afterMiss();
+    }
+
+    @Override
+    public String identity() {
+        return entries.subscription.connection().clusterId() + " " + entries.cache.namespace();
+    }
+
+    @Override
+    public boolean drop(Object key, Object value) {
+        return entries.cache.drop(entries.cluster.stored(key), value);
+    }
+
+    @Override
+    public void rejectHit() {
+        entries.cluster.activity().rejectHit();
+    }
+
+    @Override
+    public void noteProblem(String text) {
+        entries.cluster.activity().problem(text);
+    }
+
+    @Override
+    public void noteTable(String table, int evicted) {
+        entries.cluster.activity().noteTable(table, evicted);
+    }
+}

@@ -1,0 +1,257 @@
+package io.concord.cache.local;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Position;
+import io.concord.core.protocol.batch.BatchOutcome.News;
+import io.concord.cache.local.CacheCursor.Mode;
+import io.concord.transport.StoreConnection;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+
+/**
+ * Applies the cluster's answers to the open caches of one connection. Answers may be repeated, and may overtake each other. All
+ * notices of one answer get the same {@linkplain StoreConnection#tick tick}. Not thread-safe.
+ */
+final class NewsReader {
+    private static final int TICKS_MAX = 1_024;
+
+    private final StoreConnection connection;
+    private final Set<SubscriberSafeguard> safeguards;
+    private final Map<Namespace, LocalCache> open = new LinkedHashMap<>();
+    private final AtomicLong oldestLoad = new AtomicLong();
+
+    /** The ticks by the numbers that all subscribed caches had applied then. A cache that catches up dates its notices by them. */
+    private final NavigableMap<Long, Long> ticks = new TreeMap<>();
+
+    private Position newest = Position.BEGINNING;
+    private long recovery;
+    private long lastTick;
+
+    NewsReader(StoreConnection connection, Set<SubscriberSafeguard> safeguards) {
+        this.connection = connection;
+        this.safeguards = safeguards;
+    }
+
+    LocalCache open(Namespace namespace, long entriesMax) {
+        var cache = new LocalCache(namespace, entriesMax, oldestLoad, safeguards);
+        open.put(namespace, cache);
+        return cache;
+    }
+
+    void close(LocalCache cache) {
+        open.remove(cache.namespace(), cache);
+    }
+
+    boolean isOpen(LocalCache cache) {
+        return cache.equals(open.get(cache.namespace()));
+    }
+
+    Collection<LocalCache> caches() {
+        return open.values();
+    }
+
+    /** Returns the newest known term; 0 if the cluster has no notices. */
+    long term() {
+        return newest.term();
+    }
+
+    /** See {@link News#recovery}. */
+    long recovery() {
+        return recovery;
+    }
+
+    /** Begins anew with another cluster or protocol. Its first answer invalidates the loads that are still under way. */
+    void reset() {
+        newest = Position.BEGINNING;
+        ticks.clear();
+        recovery = 0;
+        oldestLoad.set(connection.stamp());
+        for (var cache : open.values()) {
+            cache.cursor.reset();
+            cache.changed.setForeign(Set.of());
+            cache.dropAll();
+        }
+    }
+
+    long tick() {
+        lastTick = connection.tick();
+        return lastTick;
+    }
+
+    /** Returns the stamp for a load that has all invalidations up to a position. It includes no tick behind a later stamp of the log. */
+    long stampAt(Position position) {
+        return lastTick != 0 && connection.clusterStamp(lastTick) > position.stamp()
+                ? connection.clientStamp(position.stamp() + 1) - 1
+                : Math.max(lastTick, connection.clientStamp(position.stamp()));
+    }
+
+    static Position positionOf(LocalCache cache) {
+        var lease = cache.lease;
+        return lease == null ? cache.cursor.position : cache.cursor.position.max(lease.position);
+    }
+
+    /**
+     * Applies an answer that is not of an earlier {@link #term}. Returns whether it has anything to confirm.
+     *
+     * @param isComplete tests whether the answer has all invalidations that a cache lacks
+     * @param isForAll whether it is complete for all subscribed caches
+     */
+    boolean apply(News answer, Predicate<LocalCache> isComplete, boolean isForAll) {
+        var at = answer.position();
+        // A tick must follow the answer's stamp.
+        connection.clientStamp(at.stamp());
+        var now = new Tick();
+        boolean hasNews = follow(answer, now);
+        if (!answer.tags().isEmpty()) {
+            open.values().forEach(cache -> applyTags(cache, answer.tags(), now));
+            hasNews = true;
+        }
+        for (var news : answer.caches()) {
+            var cache = open.get(news.namespace());
+            if (cache != null) {
+                hasNews |= apply(cache, news, at, now);
+                if (isComplete.test(cache) && !news.logged().isClosed()) {
+                    cache.cursor.position = cache.cursor.position.max(at);
+                }
+            }
+        }
+        if (isForAll && at.number() > (ticks.isEmpty() ? 0 : ticks.lastKey())) {
+            ticks.put(at.number(), now.getAsLong());
+            if (ticks.size() > TICKS_MAX) {
+                ticks.pollFirstEntry();
+            }
+        }
+        return hasNews;
+    }
+
+    /** Sends the unfinished evictions of a closed cache through the log, if the answer says that the cache is no longer direct. */
+    void applyIfClosed(LocalCache cache, News answer) {
+        if (!isOpen(cache)
+                && answer.caches().stream()
+                        .anyMatch(news -> !news.direct() && news.namespace().equals(cache.namespace()))) {
+            cache.cursor.mode = Mode.UNKNOWN;
+        }
+    }
+
+    /** Follows the terms and the recoveries. Returns whether either has changed. */
+    private boolean follow(News answer, Tick now) {
+        var at = answer.position();
+        boolean isNewTerm = at.term() > newest.term();
+        boolean hasChanged = isNewTerm && newest.term() != 0;
+        if (isNewTerm) {
+            ticks.clear();
+            open.values().forEach(cache -> cache.endAnnounced(now));
+        }
+        if (at.number() >= newest.numberIn(at.term())) {
+            hasChanged |= answer.recovery() != recovery;
+            recovery = answer.recovery();
+        }
+        if (hasChanged) {
+            oldestLoad.set(recovery == 0 ? now.getAsLong() : Long.MAX_VALUE);
+        }
+        newest = newest.max(at);
+        return hasChanged;
+    }
+
+    private boolean apply(LocalCache cache, CacheNews news, Position at, Tick now) {
+        var seen = positionOf(cache);
+        var logged = after(withMissedMaxAge(cache, news.logged()), seen.stamp(), stampsOf(cache, now));
+        var noticed = after(news.noticed(), seen.numberIn(at.term()), number -> tickOf(cache, number, now));
+        cache.invalidate(logged);
+        cache.invalidate(noticed);
+        describe(cache, news, at, now);
+        return !logged.isEmpty() || !noticed.isEmpty();
+    }
+
+    /** Takes the parts of an answer that replace those of the one before. */
+    private void describe(LocalCache cache, CacheNews news, Position at, Tick now) {
+        var cursor = cache.cursor;
+        if (at.stamp() >= cursor.described.stamp()) {
+            cursor.mode = news.logged().isClosed() ? Mode.CLOSED : news.direct() ? Mode.DIRECT : Mode.LOGGED;
+            cache.limitAge(news.logged().maxAgeMillis());
+        }
+        if (at.number() >= cursor.described.numberIn(at.term())
+                || !safeguards.contains(SubscriberSafeguard.ONLY_NEWER_ANSWERS)) {
+            var open = news.open();
+            cache.setAnnounced(open.isEmpty() ? Set.of() : announced(cache, open), now);
+        }
+        cursor.described = cursor.described.max(at);
+    }
+
+    private static Set<Long> announced(LocalCache cache, Invalidated open) {
+        var names = open.slots().stream().map(Invalidated.Slot::fingerprint).toList();
+        return cache.announced(open.all() == 0 ? names : List.of());
+    }
+
+    /** A client without a subscription may have missed a maximum age that is lifted by now. So its older values must go. */
+    private static Invalidated withMissedMaxAge(LocalCache cache, Invalidated logged) {
+        if (logged.isClosed()) {
+            return Invalidated.NOTHING;
+        }
+        long all = logged.all();
+        for (var slot : logged.slots()) {
+            all = cache.lease == null && slot.fingerprint() == Invalidated.MAX_AGE_SET ? slot.stamp() : all;
+        }
+        return all == logged.all() ? logged : new Invalidated(Math.max(all, logged.all()), logged.slots());
+    }
+
+    /** Evictions of tags concern all caches, whichever the answer is for: a load can read the values of another one. */
+    private void applyTags(LocalCache cache, Invalidated tags, Tick now) {
+        var own = after(tags, positionOf(cache).stamp(), stampsOf(cache, now));
+        if (own.all() != 0) {
+            cache.invalidate(LocalCache.ANY_TAG, own.all());
+        }
+        own.slots().forEach(slot -> cache.invalidate(slot.fingerprint(), slot.stamp()));
+    }
+
+    private static Invalidated after(Invalidated all, long seen, LongUnaryOperator convert) {
+        if (all.isEmpty()) {
+            return Invalidated.NOTHING;
+        }
+        var slots = new ArrayList<Invalidated.Slot>(all.slots().size());
+        for (var slot : all.slots()) {
+            if (slot.stamp() > seen) {
+                slots.add(new Invalidated.Slot(slot.fingerprint(), convert.applyAsLong(slot.stamp()), slot.digest()));
+            }
+        }
+        return new Invalidated(all.all() > seen ? convert.applyAsLong(all.all()) : 0, slots);
+    }
+
+    private LongUnaryOperator stampsOf(LocalCache cache, Tick now) {
+        return raw -> behindOwnPuts(cache, connection.clientStamp(raw), now);
+    }
+
+    private long tickOf(LocalCache cache, long number, Tick now) {
+        var then = cache.lease == null ? ticks.ceilingEntry(number) : null;
+        return then == null ? now.getAsLong() : behindOwnPuts(cache, then.getValue(), now);
+    }
+
+    private long behindOwnPuts(LocalCache cache, long stamp, Tick now) {
+        return stamp <= cache.cursor.ownTick && safeguards.contains(SubscriberSafeguard.LATE_NEWS_DROP_PUTS)
+                ? now.getAsLong()
+                : stamp;
+    }
+
+    /** The tick of one answer. It is taken only if it is needed. */
+    private final class Tick implements LongSupplier {
+        private long stamp;
+
+        @Override
+        public long getAsLong() {
+            stamp = stamp == 0 ? tick() : stamp;
+            return stamp;
+        }
+    }
+}

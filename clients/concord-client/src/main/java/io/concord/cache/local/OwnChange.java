@@ -1,0 +1,54 @@
+package io.concord.cache.local;
+
+import io.concord.core.operation.Invalidated.Slot;
+import io.concord.cache.store.ResultStore.Put;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** An eviction that this instance sends as a notice. For a put, it also checks that no other change has come first. */
+final class OwnChange {
+    final LocalCache cache;
+
+    /** The fingerprints for the other instances; empty for all keys. */
+    final List<Integer> names;
+
+    final Check check;
+
+    /** Completes with false if the eviction must go through the log instead. */
+    final CompletableFuture<Boolean> isNoticed = new CompletableFuture<>();
+
+    /** The tick of the eviction in this instance, or {@link Put#CHANGED}. */
+    private volatile long stamp;
+
+    /**
+     * The condition of a put.
+     *
+     * @param since none of the fingerprints may have changed after this stamp
+     * @param isStrict whether the result must include each change that has reached the leader before this one
+     * @param digest of the value, if other instances may keep an equal one
+     */
+    // Justification: checks are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    record Check(int[] fingerprints, long since, boolean isStrict, long digest) {
+        static final Check NONE = new Check(new int[0], Put.ANY_TIME, false, Slot.NO_DIGEST);
+    }
+
+    OwnChange(LocalCache cache, List<Integer> names, Check check) {
+        this.cache = cache;
+        this.names = names;
+        this.check = check;
+    }
+
+    /** Call it before the cache records this change. */
+    void takeStamp(long tick) {
+        stamp = check.since() != Put.ANY_TIME && cache.refuses(check.fingerprints(), check.since(), check.digest())
+                ? Put.CHANGED
+                : tick;
+    }
+
+    long stamp() {
+        return check.isStrict() && cache.isChangedSince(check.fingerprints(), stamp, check.digest())
+                ? Put.CHANGED
+                : stamp;
+    }
+}

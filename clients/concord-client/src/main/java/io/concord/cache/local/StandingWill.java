@@ -1,0 +1,136 @@
+package io.concord.cache.local;
+
+import io.concord.cache.store.Relay;
+import io.concord.transport.runtime.Timer;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Saves a busy writer the request before each commit. Its transactions share one will, by which the leader clears their caches if the
+ * writer dies. Thread-safe.
+ */
+final class StandingWill {
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Leaves the last transaction half a minute until the will expires. */
+    private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+
+    /** A will for more caches would make a death too expensive. */
+    private static final int CACHES_MAX = 64;
+
+    private final Subscriber subscriber;
+    private final Timer timer;
+    private final Function<NoticeKeys, Announced> begin;
+    private final Consumer<Announced> end;
+    private final CommitPace pace = new CommitPace();
+
+    // Guarded by this.
+    private @Nullable Use present;
+    private boolean isBeginning;
+    private long busyNanos;
+
+    /** One will. Its users are the transactions that rely on it, and this class until it retires the will. */
+    final class Use implements Relay.Announcement {
+        private final Announced will;
+        private final long beganNanos;
+        private int users = 1;
+
+        private Use(Announced will, long beganNanos) {
+            this.will = will;
+            this.beganNanos = beganNanos;
+        }
+
+        @Override
+        public CompletionStage<?> arrived() {
+            return will.arrived();
+        }
+
+        /** Call it once for each use, when the transaction's notice has ended. */
+        void release() {
+            boolean isLast;
+            synchronized (StandingWill.this) {
+                isLast = --users == 0;
+            }
+            if (isLast) {
+                end.accept(will);
+            }
+        }
+    }
+
+    StandingWill(Subscriber subscriber, Timer timer, Function<NoticeKeys, Announced> begin, Consumer<Announced> end) {
+        this.subscriber = subscriber;
+        this.timer = timer;
+        this.begin = begin;
+        this.end = end;
+    }
+
+    /** Notes a commit. Returns null if it needs an announcement of its own. */
+    @Nullable Use useIfBusy(List<LocalCache> caches) {
+        long now = subscriber.connection.nanoTime();
+        long term = subscriber.leasedTerm(caches);
+        var next = new NoticeKeys();
+        synchronized (this) {
+            boolean isBusy = pace.noteCommit(now);
+            busyNanos = isBusy ? now : busyNanos;
+            var known = present;
+            boolean isYoung = known != null && now - known.beganNanos < AGE_NANOS_MAX;
+            if (known != null && isYoung && known.will.caches.containsAll(caches)) {
+                boolean isAtLeader = term != 0 && known.will.term() == term;
+                known.users += isAtLeader ? 1 : 0;
+                return isAtLeader ? known : null;
+            }
+            if (!isBusy || term == 0) {
+                return null;
+            }
+            Collection<LocalCache> earlier = known != null && isYoung ? known.will.caches : List.of();
+            if (isBeginning || earlier.size() + caches.size() > CACHES_MAX) {
+                return null;
+            }
+            isBeginning = true;
+            earlier.forEach(cache -> next.add(cache, List.of()));
+        }
+        caches.forEach(cache -> next.add(cache, List.of()));
+        var begun = new Use(begin.apply(next), now);
+        replace(begun);
+        timer.after(IDLE_NANOS, () -> retireIfIdle(begun));
+        return null;
+    }
+
+    private void retireIfIdle(Use use) {
+        boolean isIdle;
+        synchronized (this) {
+            if (use != present) {
+                return;
+            }
+            long now = subscriber.connection.nanoTime();
+            isIdle = now - busyNanos >= IDLE_NANOS || now - use.beganNanos >= AGE_NANOS_MAX + IDLE_NANOS;
+        }
+        if (isIdle) {
+            retire();
+        } else {
+            timer.after(IDLE_NANOS, () -> retireIfIdle(use));
+        }
+    }
+
+    /** Ends the will after its last transaction. */
+    void retire() {
+        replace(null);
+    }
+
+    private void replace(@Nullable Use next) {
+        Use before;
+        synchronized (this) {
+            before = present;
+            present = next;
+            isBeginning &= next == null;
+        }
+        if (before != null) {
+            before.release();
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package io.concord.cache.local;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.cache.local.SubscriberState.Sent;
+import io.concord.cache.near.Alarm;
+import io.concord.transport.StoreConnection;
+import io.concord.transport.runtime.Timer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives the invalidations for the local caches of one connection. Gives a {@link SubscriberState} the time and the cluster's
+ * answers, and sends its requests. Its lock guards that state and the {@link NewsReader}. Thread-safe.
+ */
+final class Subscriber {
+    final StoreConnection connection;
+    final NewsReader reader;
+    private final Set<SubscriberSafeguard> safeguards;
+    private final Alarm alarm;
+    private final Runnable afterStep;
+    private CompletableFuture<?> left = CompletableFuture.completedFuture(true);
+
+    /** Each cluster and protocol has its own, so that a late answer of another one is recognized. */
+    private volatile SubscriberState state;
+
+    // Copies for threads without the lock.
+    private volatile @Nullable SubscriberLease lease;
+    private volatile long term;
+    private volatile long recovery;
+
+    /** @param afterStep runs without the lock, whenever the stamp, the term or the recovery may have changed */
+    Subscriber(StoreConnection connection, Timer timer, Set<SubscriberSafeguard> safeguards, Runnable afterStep) {
+        this.connection = connection;
+        this.safeguards = safeguards;
+        this.afterStep = afterStep;
+        this.reader = new NewsReader(connection, safeguards);
+        this.alarm = new Alarm(timer, () -> step(now -> {}));
+        this.state = newState(true);
+    }
+
+    private SubscriberState newState(boolean isRelayed) {
+        return new SubscriberState(connection.newClientName(), isRelayed, reader, safeguards, connection.nanoTime());
+    }
+
+    SubscriberState state() {
+        return state;
+    }
+
+    /** Drops all values, and begins anew. Does nothing if another state has replaced the given one. */
+    void restart(SubscriberState given, boolean isRelayed, boolean isSameCluster) {
+        step(now -> {
+            if (given == state) {
+                given.leave();
+                state = newState(isRelayed);
+                if (isSameCluster) {
+                    state.takeFarewells(given);
+                }
+                reader.reset();
+            }
+        });
+    }
+
+    /** Returns the stamp that all subscribed caches have applied; {@link Long#MAX_VALUE} if there are none. */
+    long applied() {
+        var shared = lease;
+        return shared == null ? Long.MAX_VALUE : shared.stamp;
+    }
+
+    long term() {
+        return term;
+    }
+
+    long recovery() {
+        return recovery;
+    }
+
+    /** Returns a cache that has had no answer yet. */
+    synchronized Optional<LocalCache> anyUnknown() {
+        return state.unjoined.stream()
+                .filter(cache -> cache.cursor.mode == CacheCursor.Mode.UNKNOWN && !cache.cursor.isUnused)
+                .findAny();
+    }
+
+    synchronized LocalCache open(Namespace namespace, long entriesMax) {
+        var cache = reader.open(namespace, entriesMax);
+        state.unjoined.add(cache);
+        return cache;
+    }
+
+    /** A subscriber cannot give up one namespace. So it leaves, and the other caches join again. */
+    void close(LocalCache cache) {
+        step(now -> {
+            reader.close(cache);
+            state.unjoined.remove(cache);
+            if (state.hasJoined(cache)) {
+                state.leave();
+            }
+        });
+        cache.close();
+    }
+
+    /** Returns the term of the leader that has leased all these caches now; 0 if there is none, or if a later one is known. */
+    synchronized long leasedTerm(Collection<LocalCache> caches) {
+        long now = connection.nanoTime();
+        var shared = lease;
+        for (var cache : caches) {
+            if (!cache.isLeased(now)) {
+                return 0;
+            }
+        }
+        return shared != null && shared.term == reader.term() ? shared.term : 0;
+    }
+
+    /**
+     * Lets the first call of a cache go on without a request, because it is a miss anyway. The cache later catches up from the stamp
+     * that it has now.
+     */
+    synchronized boolean admitsFirstCall(LocalCache cache) {
+        var shared = lease;
+        boolean admits = cache.cursor.isUnused
+                && state.isRelayed
+                && cache.localEntries() == 0
+                && shared != null
+                && shared.isValid(connection.nanoTime());
+        cache.cursor.isUnused = false;
+        if (shared != null && admits) {
+            cache.cursor.stamp = shared.stamp;
+        }
+        return admits;
+    }
+
+    /** Sends a request with the connection's retries. Completes with {@link Proof#NONE} if the answer lacks invalidations. */
+    CompletionStage<Proof> read(SubscriberState asking, Sent sent) {
+        return connection.read(asking.encoded(sent)).thenApply(reply -> {
+            var proof = reply.outcome() instanceof BatchOutcome.News news
+                    ? new Proof(news.position().term(), news.recovery() == 0)
+                    : new Proof(0, true);
+            return answered(asking, sent, reply.outcome()) ? proof : Proof.NONE;
+        });
+    }
+
+    /** See {@link SubscriberState#answered}. */
+    boolean answered(SubscriberState asking, Sent sent, @Nullable Outcome outcome) {
+        return compute(now -> asking == state && asking.answered(sent, outcome, now));
+    }
+
+    /** Completes when the cluster has the farewells so far. */
+    synchronized CompletionStage<?> farewells() {
+        return left;
+    }
+
+    /** Runs an event under the lock, and then sends the requests that are due. */
+    void step(LongConsumer event) {
+        compute(now -> {
+            event.accept(now);
+            return true;
+        });
+    }
+
+    private <T> T compute(LongFunction<T> event) {
+        var sends = new ArrayList<Runnable>();
+        T result;
+        synchronized (this) {
+            long now = connection.nanoTime();
+            result = event.apply(now);
+            var asking = state;
+            for (var sent : Arrays.asList(asking.nextRenewal(now), asking.nextWait(now))) {
+                if (sent != null) {
+                    sends.add(() -> send(asking, sent));
+                }
+            }
+            for (var farewell = asking.nextFarewell(); farewell != null; farewell = asking.nextFarewell()) {
+                sends.add(leaving(farewell));
+            }
+            alarm.set(asking.waitNanos(now), now);
+            lease = asking.lease();
+            term = reader.term();
+            recovery = reader.recovery();
+        }
+        // A transaction that begins after a confirmation must find the new stamp.
+        afterStep.run();
+        sends.forEach(Runnable::run);
+        return result;
+    }
+
+    private void send(SubscriberState asking, Sent sent) {
+        var request = asking.encoded(sent);
+        var answer = request instanceof BatchOperation.Changes changes
+                ? connection.changes(changes)
+                : connection.toLeader(sent.listen());
+        answer.whenComplete((outcome, failure) -> answered(asking, sent, outcome));
+    }
+
+    private Runnable leaving(Subscribe farewell) {
+        var done = new CompletableFuture<Boolean>();
+        left = CompletableFuture.allOf(left, done);
+        return () -> connection.write(farewell).whenComplete((reply, failure) -> done.complete(true));
+    }
+}

@@ -1,0 +1,249 @@
+package io.concord.cache.local;
+
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Key;
+import io.concord.core.model.Namespace;
+import io.concord.core.model.Tags;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome.Stamped;
+import io.concord.jcache.api.Outage;
+import io.concord.cache.operation.NamespaceOpening;
+import io.concord.cache.setup.CacheSetup;
+import io.concord.transport.StoreConnection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/** Connects one local cache to the cluster: lets it catch up when it is used, and sends its evictions. Thread-safe. */
+public final class Subscription implements AutoCloseable {
+    private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    final LocalCaches all;
+    final boolean isPrivate;
+    private final StoreConnection connection;
+    private final NamespaceOpening opening;
+    private final LocalCache cache;
+    private final Map<Key, CompletableFuture<Long>> unsentVersions = new ConcurrentHashMap<>();
+    private final Map<Key, CompletableFuture<Long>> lastVersions = new ConcurrentHashMap<>();
+    private final Map<Key, Sent> versionsInBatch = new ConcurrentHashMap<>();
+    private final AtomicLong retryAtNanos = new AtomicLong();
+    private volatile boolean tooOld;
+
+    /** Completes when the last eviction that has waited for a lease has started. */
+    private volatile CompletableFuture<?> lastTurn = DONE;
+
+    private record Sent(Object batch, CompletionStage<Long> answer) {}
+
+    public Subscription(LocalCaches all, Namespace namespace, NamespaceOpening opening, CacheSetup setup) {
+        this.isPrivate = setup.isPrivate();
+        this.all = all;
+        this.connection = all.subscriber.connection;
+        this.opening = opening;
+        this.cache = all.open(namespace, setup.localEntriesMax());
+        cache.limitWeight(setup.localWeightMax());
+    }
+
+    public LocalCache cache() {
+        return cache;
+    }
+
+    /** Returns whether the values are shared for now, because of the cluster's format level. */
+    public boolean isTooOld() {
+        return tooOld;
+    }
+
+    StoreConnection connection() {
+        return connection;
+    }
+
+    /** Returns false while the cluster is known to be below format level 4. Asks again now and then, in the background. */
+    boolean isSupported() {
+        if (tooOld) {
+            long due = retryAtNanos.get();
+            long now = connection.nanoTime();
+            if (now - due >= 0 && retryAtNanos.compareAndSet(due, now + RETRY_NANOS)) {
+                validate();
+            }
+        }
+        return !tooOld;
+    }
+
+    /** Returns whether evictions go as notices, as far as this instance knows. */
+    boolean isDirect() {
+        return cache.cursor.mode == CacheCursor.Mode.DIRECT;
+    }
+
+    /** Returns whether evictions certainly go through the log. */
+    boolean isLogged() {
+        return cache.cursor.mode == CacheCursor.Mode.LOGGED || !all.subscriber.state().isRelayed;
+    }
+
+    /** Applies all invalidations up to now, for a call without a lease. Completes with whether that call may use the values. */
+    CompletionStage<Boolean> validate() {
+        var asking = all.subscriber.state();
+        return (asking.isRelayed ? catchUpAfterOpening() : opening.whenOpen(() -> all.catchUp.of(cache)))
+                .thenCompose(proof -> isClosed()
+                        ? opening.reopen().thenCompose(open -> all.catchUp.of(cache))
+                        : CompletableFuture.completedFuture(proof))
+                .thenApply(proof -> {
+                    tooOld = false;
+                    return proof.isValid() && !isClosed();
+                })
+                .exceptionallyCompose(failure -> {
+                    if (asking != all.subscriber.state() && NamespaceOpening.isTooOld(failure)) {
+                        return validate();
+                    }
+                    return noteIfTooOld(failure)
+                            ? CompletableFuture.completedFuture(false)
+                            : CompletableFuture.failedFuture(failure);
+                });
+    }
+
+    /** A late opening would drop the first values. A refused opening is harmless, so only an outage fails the call. */
+    private CompletionStage<Proof> catchUpAfterOpening() {
+        return opening.whenIdle()
+                .handle((opened, failure) -> failure != null && Outage.isTemporary(failure)
+                        ? CompletableFuture.<Proof>failedFuture(failure)
+                        : all.catchUp.of(cache))
+                .thenCompose(proof -> proof);
+    }
+
+    /** See {@link Subscriber#admitsFirstCall}. An opening would invalidate that call's load. */
+    boolean admitsFirstCall() {
+        return opening.isDelayed() && all.admitsFirstCall(cache);
+    }
+
+    private boolean isClosed() {
+        return cache.cursor.mode == CacheCursor.Mode.CLOSED;
+    }
+
+    /** Completes when {@link #isDirect} is current. Fails only in an outage: a writer that may not read evicts through the log. */
+    CompletionStage<Boolean> whenRouted() {
+        return cache.isLeased(connection.nanoTime()) || !all.subscriber.state().isRelayed
+                ? DONE
+                : validate()
+                        .exceptionallyCompose(failure ->
+                                Outage.isTemporary(failure) ? CompletableFuture.failedFuture(failure) : DONE);
+    }
+
+    /**
+     * Sends an eviction as a notice if the cache is direct, and otherwise through the log.
+     *
+     * @param noticed gets the change's {@link OwnChange#stamp}
+     */
+    <T> CompletionStage<T> evict(OwnChange change, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
+        Supplier<CompletionStage<T>> asNotice = () -> {
+            all.notifier.evict(change);
+            return change.isNoticed.thenCompose(isNoticed ->
+                    isNoticed ? CompletableFuture.completedFuture(noticed.apply(change.stamp())) : throughLog.get());
+        };
+        if (all.notifier.isCollecting()) {
+            return asNotice.get();
+        }
+        return connection.atomicStep() != null
+                ? throughLog.get()
+                : inTurn(() -> isDirect() ? asNotice.get() : throughLog.get());
+    }
+
+    /** Starts the evictions in the order of their calls. Otherwise a put could undo the eviction that follows it. */
+    private <T> CompletionStage<T> inTurn(Supplier<CompletionStage<T>> eviction) {
+        var routed = whenRouted().toCompletableFuture();
+        if (routed.isDone() && lastTurn.isDone()) {
+            return routed.thenCompose(known -> eviction.get());
+        }
+        // Dependent stages run in a loop. Callbacks that complete each other would overflow the stack.
+        var unlocked = new CompletableFuture<Boolean>();
+        CompletableFuture<CompletionStage<T>> started;
+        synchronized (this) {
+            started = CompletableFuture.allOf(lastTurn, unlocked, routed).thenApply(turn -> eviction.get());
+            lastTurn = started.handle((stage, failure) -> true);
+        }
+        unlocked.complete(true);
+        return started.thenCompose(stage -> stage);
+    }
+
+    private boolean noteIfTooOld(Throwable failure) {
+        if (!NamespaceOpening.isTooOld(failure)) {
+            return false;
+        }
+        retryAtNanos.set(connection.nanoTime() + RETRY_NANOS);
+        tooOld = !isPrivate;
+        cache.warnOnce(
+                isPrivate ? "is private, so it keeps no values for now" : "shares its values for now",
+                "values=local takes effect after the cluster is upgraded and 'concord upgrade finish' has run");
+        return true;
+    }
+
+    /** Evicts a key through the log. The outcome has the stamp of that eviction, or 0 if no value may be kept with it. */
+    CompletionStage<Stamped> invalidate(Key name, Tags tags, long since) {
+        var asking = all.subscriber.state();
+        var request = new DataOperation.Invalidate(new EntryName(cache.namespace(), name), tags, since);
+        return opening.whenOpen(() -> connection.write(request))
+                .thenApply(reply -> {
+                    var raw = (Stamped) reply.outcome();
+                    long stamp = connection.clientStamp(raw.stamp());
+                    return new Stamped(
+                            raw.revision(),
+                            raw.existed(),
+                            asking == all.subscriber.state() ? stamp : 0,
+                            raw.unchanged());
+                })
+                .whenComplete((stamped, failure) -> {
+                    if (failure != null) {
+                        noteIfTooOld(failure);
+                    }
+                });
+    }
+
+    /**
+     * Invalidates a key of {@link KeyVersions} through the log, and completes with its stamp. The changes of a batch share one request, and so do
+     * callers while another is under way.
+     */
+    CompletionStage<Long> invalidateVersion(Key name) {
+        var batch = connection.atomicStep();
+        if (batch != null) {
+            return versionsInBatch
+                    .compute(
+                            name,
+                            (same, last) ->
+                                    last != null && last.batch() == batch ? last : new Sent(batch, sendVersion(name)))
+                    .answer();
+        }
+        var next = new CompletableFuture<Long>();
+        var unsent = unsentVersions.putIfAbsent(name, next);
+        if (unsent != null) {
+            return unsent;
+        }
+        var before = lastVersions.put(name, next);
+        (before == null || before.isDone() ? DONE : before)
+                .whenComplete((done, failure) -> unsentVersions.remove(name))
+                .thenCompose(done -> sendVersion(name))
+                .handle((stamp, failure) ->
+                        failure == null ? next.complete(stamp) : next.completeExceptionally(failure));
+        return next;
+    }
+
+    /** Like an eviction, it succeeds in a full store, and in one that is too old. */
+    private CompletionStage<Long> sendVersion(Key name) {
+        var request = new DataOperation.Invalidate(new EntryName(cache.namespace(), name), Tags.NONE, 0);
+        return opening.whenOpen(
+                        () -> connection
+                                .write(request)
+                                .<Long>thenApply(reply -> connection.clientStamp(((Stamped) reply.outcome()).stamp())),
+                        0L)
+                .exceptionallyCompose(failure -> noteIfTooOld(failure)
+                        ? CompletableFuture.completedFuture(0L)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    @Override
+    public void close() {
+        all.close(cache);
+    }
+}

@@ -1,0 +1,16 @@
+package io.concord.cache.near;
+
+/** A rule of {@link LoanState} that the simulation switches off, to show that it finds the resulting fault. A client has all. */
+enum BorrowSafeguard {
+    /** Times count from sending a hold, because its answer may be late. */
+    COUNT_FROM_SENDING,
+    /** A loan ends with its entry, because expiry recalls nothing. */
+    END_WITH_ENTRY,
+    /** A recall waits for the hold under way, whose answer may bring the recalled loan. */
+    RECALL_BETWEEN_HOLDS,
+    DROP_BEFORE_CONFIRMING,
+    /** A new holder does not renew the loans of an earlier one, which has missed recalls. */
+    TERM_FOR_EACH_HOLDER,
+    IGNORE_ABANDONED_HOLDS,
+    DROP_BEFORE_LEAVING
+}

@@ -1,0 +1,117 @@
+package io.concord.cache.near;
+
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Hold;
+import io.concord.transport.StoreConnection;
+import io.concord.transport.runtime.Timer;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+
+/**
+ * Borrows entries for the coherent near caches of one connection. Gives a {@link LoanState} the time and the cluster's answers, and
+ * sends its requests. It sends nothing until a cache wants an entry. Thread-safe.
+ */
+public final class Borrower implements AutoCloseable {
+    private final StoreConnection connection;
+    private final Alarm alarm;
+    private final CoherentNearCache.Owner owner = new CoherentNearCache.Owner() {
+        @Override
+        public void want(CoherentNearCache cache, Copy copy) {
+            step(now -> state.want(cache, copy, now));
+        }
+
+        @Override
+        public void closed(CoherentNearCache cache) {
+            step(now -> state.close(cache, now));
+        }
+    };
+
+    // Guarded by this.
+    private final LoanState state;
+    private CompletableFuture<Boolean> left = CompletableFuture.completedFuture(true);
+
+    public Borrower(StoreConnection connection, Timer timer) {
+        this(connection, timer, EnumSet.allOf(BorrowSafeguard.class));
+    }
+
+    Borrower(StoreConnection connection, Timer timer, Set<BorrowSafeguard> safeguards) {
+        this.connection = connection;
+        this.alarm = new Alarm(timer, () -> step(now -> {}));
+        this.state = new LoanState(connection.newClientName(), safeguards, connection.nanoTime());
+        connection.onNewCluster(() -> step(now -> state.forgetCluster(connection.newClientName(), now)));
+    }
+
+    /** Returns a near cache whose reads are linearizable, and need no request while the entry is lent. */
+    public synchronized LocalCopies open(Namespace namespace, NearLimits limits) {
+        var cache = new CoherentNearCache(connection, namespace, limits, owner);
+        state.open(cache);
+        return cache;
+    }
+
+    /** Drops all loans, and borrows nothing until the result is run. */
+    public Runnable suspend() {
+        step(state::suspend);
+        return () -> step(state::resume);
+    }
+
+    /** Drops all loans. Waits until the cluster knows it, or until two short attempts have failed. */
+    @Override
+    public void close() {
+        step(state::suspend);
+        CompletableFuture<Boolean> leaving;
+        synchronized (this) {
+            leaving = left;
+        }
+        leaving.completeOnTimeout(false, Hold.TERM_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Borrows again after {@link #close}, under a new name. */
+    public void reopen() {
+        step(now -> {
+            state.forgetCluster(connection.newClientName(), now);
+            state.resume(now);
+        });
+    }
+
+    private void step(LongConsumer event) {
+        var sends = new ArrayList<Runnable>();
+        synchronized (this) {
+            long now = connection.nanoTime();
+            event.accept(now);
+            var sent = state.nextHold(now);
+            if (sent != null) {
+                sends.add(sent.hold.leaves() ? leaving(sent.hold) : () -> send(sent));
+            }
+            var wait = state.nextWait(now);
+            if (wait != null) {
+                sends.add(() -> send(wait));
+            }
+            alarm.set(state.waitNanos(now), now);
+        }
+        sends.forEach(Runnable::run);
+    }
+
+    private void send(LoanState.Sent sent) {
+        connection.hold(sent.hold).whenComplete((outcome, failure) -> step(now -> state.answered(sent, outcome, now)));
+    }
+
+    private void send(LoanState.Wait wait) {
+        connection
+                .awaitRecalls(wait.request())
+                .whenComplete((outcome, failure) -> step(now -> state.recalled(wait, outcome)));
+    }
+
+    private Runnable leaving(Hold farewell) {
+        var done = new CompletableFuture<Boolean>();
+        left = done;
+        return () -> connection
+                .hold(farewell)
+                .exceptionallyCompose(failure -> connection.hold(farewell))
+                .whenComplete((outcome, failure) -> done.complete(true));
+    }
+}

@@ -1,0 +1,162 @@
+package io.concord.cache.near;
+
+import io.concord.core.model.Key;
+import io.concord.core.operation.DataOutcome.Found;
+import io.concord.transport.WatchObserver;
+import io.concord.transport.WatchedEvent;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves entries from memory while a watch invalidates them and they are provably not older than the bound. Must observe a watch
+ * of the namespace. Before it begins, and while it is refused, nothing is kept, and all reads go to the cluster.
+ *
+ * <p>After half of the bound, one read goes to the cluster for a new proof of {@link Freshness}. In a busy cluster that proof
+ * waits for the next event, so the bound should be a few times {@code concord.watch.progress-millis}. Events remove entries and
+ * never update them.
+ */
+public final class BoundedNearCache implements LocalCopies, WatchObserver {
+    private final ClusterReader reader;
+    private final NearEntries entries;
+    private final Freshness freshness;
+    private final LongAdder hits = new LongAdder();
+    private final LongAdder hitsOfGet = new LongAdder();
+    private volatile boolean closed;
+
+    BoundedNearCache(ClusterReader reader, NearEntries entries, Freshness freshness) {
+        this.reader = reader;
+        this.entries = entries;
+        this.freshness = freshness;
+    }
+
+    @Override
+    public CompletionStage<Found> read(Key key) {
+        if (freshness.holds()) {
+            var kept = entries.get(key);
+            if (kept.isPresent()) {
+                kept.get().entry().ifPresent(entry -> {
+                    hitsOfGet.increment();
+                    hits.increment();
+                });
+                return CompletableFuture.completedStage(kept.get());
+            }
+        }
+        return readFromCluster(key);
+    }
+
+    @Override
+    public @Nullable Copy find(Object alias) {
+        return freshness.needsNoRead() ? entries.withAlias(alias) : null;
+    }
+
+    @Override
+    public void hit(Copy copy) {
+        copy.used();
+        hits.increment();
+    }
+
+    @Override
+    public void alias(Key key, Object alias) {
+        entries.alias(key, alias);
+    }
+
+    @Override
+    public long directHits() {
+        return hits.sum() - hitsOfGet.sum();
+    }
+
+    @Override
+    public long localHits() {
+        return hits.sum();
+    }
+
+    @Override
+    public boolean isBounded() {
+        return true;
+    }
+
+    @Override
+    public void invalidate(Key key) {
+        entries.invalidate(key);
+    }
+
+    @Override
+    public void invalidateAll() {
+        entries.clear();
+    }
+
+    /** Keeps nothing until the watch follows the new cluster. */
+    @Override
+    public void forgetCluster() {
+        end();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        end();
+    }
+
+    /** Events only invalidate entries. */
+    @Override
+    public boolean wantsPrevious() {
+        return false;
+    }
+
+    @Override
+    public void begun(long revision) {
+        if (!closed) {
+            freshness.begin(revision);
+            entries.clear();
+        }
+    }
+
+    @Override
+    public void commitBegins(long revision) {}
+
+    @Override
+    public void event(WatchedEvent event) {
+        entries.invalidate(event.key());
+    }
+
+    @Override
+    public void commitEnds(long revision) {
+        freshness.reported(revision);
+    }
+
+    @Override
+    public void progress(long revision) {
+        freshness.reported(revision);
+    }
+
+    /** Discards all entries, because the lost changes may concern any of them. */
+    @Override
+    public void gap(long resumeRevision) {
+        begun(resumeRevision);
+    }
+
+    @Override
+    public void failed(RuntimeException failure) {
+        end();
+    }
+
+    private void end() {
+        freshness.end();
+        entries.clear();
+    }
+
+    private CompletionStage<Found> readFromCluster(Key key) {
+        var ticket = entries.begin(key);
+        var sentNanos = freshness.asked();
+        return reader.read(key).whenComplete((found, failure) -> {
+            if (failure != null || closed || !freshness.follows()) {
+                entries.drop(ticket);
+            } else {
+                entries.keep(ticket, found);
+                freshness.read(sentNanos, found.revision());
+            }
+        });
+    }
+}

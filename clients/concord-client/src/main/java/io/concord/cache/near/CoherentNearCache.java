@@ -1,0 +1,179 @@
+package io.concord.cache.near;
+
+import io.concord.core.model.Key;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOutcome.Found;
+import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.transport.StoreConnection;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** Answers from memory while it has a {@link Loan}, and otherwise as a {@link ValidatedNearCache}. Both are linearizable. */
+final class CoherentNearCache implements LocalCopies {
+    private static final int SAMPLE_KEYS = 1_024;
+
+    /** Gets the loans of a cache. */
+    interface Owner {
+        void want(CoherentNearCache cache, Copy copy);
+
+        void closed(CoherentNearCache cache);
+    }
+
+    private final Namespace namespace;
+    private final StoreConnection connection;
+    private final Owner owner;
+    private final NearEntries entries;
+    private final ValidatedNearCache validated;
+    private final LoanAdmission admission;
+    private final LongAdder hits = new LongAdder();
+    private final LongAdder hitsOfGet = new LongAdder();
+    private final LongAdder recalls = new LongAdder();
+    /** Fingerprints of some keys with a hit since the last report; 0 is a free place. */
+    private final int[] sample = new int[SAMPLE_KEYS];
+
+    private long reportedHits;
+
+    CoherentNearCache(StoreConnection connection, Namespace namespace, NearLimits limits, Owner owner) {
+        this.namespace = namespace;
+        this.connection = connection;
+        this.owner = owner;
+        this.entries = new NearEntries(limits);
+        this.validated = new ValidatedNearCache(connection, namespace, entries);
+        this.admission = new LoanAdmission(connection.nanoTime());
+    }
+
+    Namespace namespace() {
+        return namespace;
+    }
+
+    @Override
+    public @Nullable Copy find(Object alias) {
+        var copy = entries.withAlias(alias);
+        return copy != null && isLent(copy) ? copy : null;
+    }
+
+    /** Reads the clock each time, because a timer would be late after a pause of the process. */
+    private boolean isLent(Copy copy) {
+        var loan = copy.loan;
+        return loan != null && loan.holdsAt(connection.nanoTime());
+    }
+
+    /** Writes to a popular copy only at first, so that threads do not compete for it. */
+    @Override
+    public void hit(Copy copy) {
+        copy.used();
+        hits.increment();
+        if (copy.hits < LoanAdmission.HITS_MIN) {
+            copy.hits++;
+        }
+        int place = copy.fingerprint & (SAMPLE_KEYS - 1);
+        if (sample[place] == 0) {
+            sample[place] = copy.fingerprint;
+        }
+    }
+
+    @Override
+    public CompletionStage<Found> read(Key key) {
+        var copy = entries.copy(key);
+        if (copy != null && isLent(copy)) {
+            hitsOfGet.increment();
+            hit(copy);
+            return CompletableFuture.completedStage(copy.found);
+        }
+        return validated.read(key).thenApply(found -> {
+            if (found.entry().filter(entry -> !entry.lifetime().hasLease()).isPresent()) {
+                consider(key);
+            }
+            return found;
+        });
+    }
+
+    private void consider(Key key) {
+        var copy = entries.copy(key);
+        if (copy != null && connection.stamp() != 0 && !isLent(copy)) {
+            copy.reads++;
+            if (admission.allows(copy, connection.nanoTime())) {
+                owner.want(this, copy);
+            }
+        }
+    }
+
+    /** Drops the loans of some keys, or of all if the list is empty. The values stay, for validated reads. */
+    void recall(List<Key> keys) {
+        if (keys.isEmpty()) {
+            entries.copies().forEach(this::giveBack);
+        }
+        keys.forEach(key -> giveBack(entries.copy(key)));
+    }
+
+    private void giveBack(@Nullable Copy copy) {
+        if (copy != null && copy.loan != null) {
+            copy.loan = null;
+            admission.recalled(copy);
+            copy.reads = 0;
+            copy.hits = 0;
+            recalls.increment();
+        }
+    }
+
+    /** Returns the hits since the last call. For one thread at a time. */
+    BatchOperation.LocalHits report() {
+        int count = (int) Math.min(Integer.MAX_VALUE, hits.sum() - reportedHits);
+        reportedHits += count;
+        var keys = Arrays.stream(sample).filter(key -> key != 0).boxed().toList();
+        Arrays.fill(sample, 0);
+        return new BatchOperation.LocalHits(namespace, count, keys);
+    }
+
+    @Override
+    public void alias(Key key, Object alias) {
+        entries.alias(key, alias);
+    }
+
+    @Override
+    public long directHits() {
+        return hits.sum() - hitsOfGet.sum();
+    }
+
+    @Override
+    public long localHits() {
+        return hits.sum();
+    }
+
+    @Override
+    public long recalls() {
+        return recalls.sum();
+    }
+
+    @Override
+    public boolean isBounded() {
+        return false;
+    }
+
+    @Override
+    public void invalidate(Key key) {
+        giveBack(entries.copy(key));
+        validated.invalidate(key);
+    }
+
+    @Override
+    public void invalidateAll() {
+        recall(List.of());
+        validated.invalidateAll();
+    }
+
+    @Override
+    public void forgetCluster() {
+        validated.forgetCluster();
+    }
+
+    @Override
+    public void close() {
+        validated.close();
+        owner.closed(this);
+    }
+}

@@ -1,0 +1,43 @@
+package io.concord.cache.operation;
+
+import io.concord.cache.statistics.CacheStatistics;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
+
+/**
+ * The components that the operations of one cache use.
+ *
+ * @param lanes order the changes of a key by entry processors and through the writer
+ * @param delivered completes once the synchronous listeners were notified of everything up to a revision
+ * @param timeout how long an operation may be retried because other writers change the entry first
+ */
+public record CacheWiring<K, V>(
+        Arguments<K, V> arguments,
+        EntryStore<K, V> store,
+        ExpiryRules expiry,
+        ReadThrough<K, V> loader,
+        WriteThrough<K, V> writer,
+        KeyLanes lanes,
+        CacheStatistics statistics,
+        LongFunction<CompletionStage<Void>> delivered,
+        Duration timeout) {
+
+    /** Returns a copy for an operation that treats an undecodable value as a miss, whatever the setting. */
+    public CacheWiring<K, V> withUnreadableAsMiss() {
+        return with(store.withUnreadableAsMiss());
+    }
+
+public CacheWiring<K, V> with(EntryStore<K, V> other) {
+        return new CacheWiring<>(arguments, other, expiry, loader, writer, lanes, statistics, delivered, timeout);
+    }
+
+    /** Warns if the expiry policy sends every read to the cluster. */
+    public void warnIfNearCacheIsUnused() {
+        if (!store.near().isOff()
+                && (!expiry.isFixed() || expiry.fixedForAccess().isPresent())) {
+            expiry.warnOnce("near-cache has no effect on cache '" + store.namespace()
+                    + "': with a time to idle or a custom expiry policy, each read goes to the cluster");
+        }
+    }
+}

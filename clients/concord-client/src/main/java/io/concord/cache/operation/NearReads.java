@@ -1,0 +1,56 @@
+package io.concord.cache.operation;
+
+import io.concord.core.model.Entry;
+import io.concord.core.model.Key;
+import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.jcache.codec.Immutables;
+import io.concord.cache.statistics.CacheStatistics;
+import io.concord.cache.near.LocalCopies;
+import java.lang.reflect.Type;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Answers reads from the near cache on the caller's thread, without encoding the key, and without a lock or a future. */
+public final class NearReads<V> {
+    private final @Nullable LocalCopies copies;
+    private final BiFunction<Entry, @Nullable Type, @Nullable Object> decoder;
+    private final Predicate<Object> shareable;
+    private final CacheStatistics statistics;
+
+    /** @param sharesAll whether hits may return the same object even if it is mutable */
+    public NearReads(CacheWiring<?, V> wiring, boolean sharesAll) {
+        var store = wiring.store().withUnreadableAsMiss();
+        this.copies = store.near() instanceof LocalCopies local ? local : null;
+        this.decoder = (entry, type) -> store.expecting(type).decoded(entry.key(), entry.value());
+        this.shareable = sharesAll ? value -> true : Immutables::isValue;
+        this.statistics = wiring.statistics();
+        if (copies != null) {
+            statistics.activity().include(Count.HITS, copies::directHits);
+        }
+    }
+
+    /** Returns the value and counts a hit. Returns null if the caller must use {@link Reads}, which also reports all errors. */
+    public @Nullable V read(@Nullable Object key) {
+        return read(key, name -> true, () -> null);
+    }
+
+    // Justification: the value comes from the codec of this cache.
+    @SuppressWarnings("unchecked")
+    public @Nullable V read(@Nullable Object key, Predicate<Key> usable, Supplier<@Nullable Type> resultType) {
+        if (copies == null || key == null) {
+            return null;
+        }
+        var copy = copies.find(key);
+        if (copy == null || !usable.test(copy.key())) {
+            return null;
+        }
+        var value = copy.value(resultType.get(), decoder, shareable);
+        if (value != null) {
+            copies.hit(copy);
+            statistics.localHit();
+        }
+        return (V) value;
+    }
+}

@@ -1,0 +1,241 @@
+package io.concord.cache.shared;
+
+import io.concord.cache.operation.Writes;
+import io.concord.cache.operation.WriteResult;
+import io.concord.cache.operation.Step;
+import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.operation.Removals;
+import io.concord.cache.operation.Reads;
+import io.concord.cache.operation.OperationResult;
+import io.concord.cache.operation.EntryStore;
+import io.concord.cache.operation.Content;
+import io.concord.cache.store.Caller;
+import io.concord.cache.operation.Call;
+import io.concord.cache.operation.CacheWiring;
+import io.concord.core.model.Key;
+import io.concord.core.model.Precondition;
+import io.concord.core.model.Tags;
+import io.concord.core.model.Value;
+import io.concord.jcache.api.RefusedException;
+import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.ResultStore.Held;
+import io.concord.cache.store.ResultStore.LoadOwner;
+import io.concord.cache.store.ResultStore.ReadResult;
+import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.Scope;
+import java.lang.reflect.Type;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One entry in the cluster, as one call of a cached method uses it. Reads run on the caller's executor. Writes run in the
+ * background, so they continue if the caller is interrupted.
+ */
+record SharedSlot(
+        ClusterEntries entries,
+        Object key,
+        Key name,
+        Caller caller,
+        @Nullable Type resultType) implements Slot {
+    @Override
+    public Scope scope() {
+        return new Scope.One(name);
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return caller.isWaiting();
+    }
+
+    /** Asks for the type each time: a read may have waited for a fill, which has found that the type cannot be checked. */
+    private EntryStore<Object, Object> typed() {
+        return wiring().store().expecting(entries.checked(resultType));
+    }
+
+    private CacheWiring<Object, Object> wiring() {
+        return background().wiring();
+    }
+
+    private Call<Object, Object> background() {
+        return entries.background();
+    }
+
+    private Call<Object, Object> reader() {
+        return new Call<>(wiring().with(typed()), caller);
+    }
+
+    @Override
+    public CompletionStage<ReadResult> read() {
+        var reads = new Reads<>(reader());
+        var found = entries.readsThrough()
+                ? reads.read(entries.stored(key), name)
+                : reads.readUncounted(entries.stored(key), name);
+        return found.thenApply(state -> new ReadResult(state.value(), LoadOwner.UNDECIDED));
+    }
+
+    /** The claim is the only request, unless a read does more than ask the cluster. */
+    @Override
+    public CompletionStage<ReadResult> claim(long loader, int millis) {
+        entries.requireOpen();
+        if (entries.readsThrough()) {
+            return read();
+        }
+        if (entries.stamp() != 0 && wiring().store().near().isOff() && new Reads<>(background()).keepsTimeToLive()) {
+            return claimed(loader, millis);
+        }
+        return read().thenCompose(readResult -> readResult.value() != null || entries.stamp() == 0
+                ? CompletableFuture.completedFuture(readResult)
+                : claimed(loader, millis));
+    }
+
+    @Override
+    public CompletionStage<ReadResult> claimAgain(long loader, int millis) {
+        entries.requireOpen();
+        return entries.stamp() == 0 ? read() : claimed(loader, millis);
+    }
+
+    private CompletionStage<ReadResult> claimed(long loader, int millis) {
+        return reader().access()
+                .claim(name, loader, millis)
+                .thenApply(found -> found.map(state -> new ReadResult(
+                                state.value(), state.revision() == 0 ? LoadOwner.THIS_CALLER : LoadOwner.UNDECIDED))
+                        .orElseGet(() -> new ReadResult(null, LoadOwner.OTHER_CALLER)))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof RefusedException
+                        ? read()
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    @Override
+    public void release(long loader) {
+        lenient().claim(name, loader, 0);
+    }
+
+    @Override
+    public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
+        return fill(value, encoded(value, tags, resultType == null ? Object.class : resultType), stamp, replacing);
+    }
+
+    private Content encoded(Object value, Set<String> tags, @Nullable Type type) {
+        return background().encoded(name, entries.stored(key), value, Tags.of(tags), type);
+    }
+
+    private CompletionStage<FillResult> fill(Object value, Content content, long stamp, boolean replacing) {
+        if (replacing
+                && (stamp == 0
+                        || wiring().writer().isConfigured()
+                        || !wiring().expiry().isFixed())) {
+            return put(value, content).thenApply(put -> new FillResult(true, null));
+        }
+        long since = System.nanoTime();
+        var expiry = wiring().expiry().forCreation();
+        if (expiry.isEmpty()) {
+            return CompletableFuture.completedFuture(new FillResult(false, null));
+        }
+        var fill = new Step.Fill(content, expiry.get(), stamp);
+        var access = lenient();
+        return background()
+                .onceNotified(access.fill(name, fill, replacing ? Precondition.none() : Precondition.absent())
+                        .thenCompose(written -> isUndecodable(written)
+                                ? access.fill(name, fill, written.before().unchanged())
+                                        .thenApply(replaced -> {
+                                            distrustTypeUnlessFits(content.value());
+                                            return replaced;
+                                        })
+                                : CompletableFuture.completedFuture(written))
+                        .thenApply(written -> {
+                            if (!written.changed()) {
+                                return OperationResult.unchanged(
+                                        new FillResult(false, written.before().value()));
+                            }
+                            wiring().writer().write(entries.stored(key), value);
+                            wiring().statistics().puts(1, since);
+                            return new OperationResult<>(new FillResult(true, null), written.revision());
+                        }));
+    }
+
+    /** Treats an undecodable value as a miss, so that a fill can replace it. */
+    private EntryStore.Access<Object, Object> lenient() {
+        return typed().withUnreadableAsMiss()
+                .on(background().where(), background().timeout());
+    }
+
+    private void distrustTypeUnlessFits(Value loaded) {
+        entries.activity().problem("a stored value does not fit the classes of this instance, and was replaced");
+        var store = typed().withUnreadableAsMiss();
+        if (store.resultType() != null && store.decoded(name, loaded) == null) {
+            entries.distrust(store.resultType());
+        }
+    }
+
+    private static boolean isUndecodable(WriteResult<?> written) {
+        return !written.changed()
+                && written.before().revision() != 0
+                && !written.before().isPresent();
+    }
+
+    @Override
+    public CompletionStage<?> put(Object value, Set<String> tags) {
+        return put(value, encoded(value, tags, resultType));
+    }
+
+    private CompletionStage<?> put(Object value, Content content) {
+        return new Writes<>(background()).put(new Writes.Encoded<>(entries.stored(key), name, content), value);
+    }
+
+    @Override
+    public Held hold(Object value, Set<String> tags) {
+        var content = encoded(value, tags, resultType);
+        return new Held() {
+            /** Below format level 4, the cluster checks no put. */
+            private volatile boolean isUnchecked;
+
+            @Override
+            public Set<String> tags() {
+                return tags;
+            }
+
+            @Override
+            public @Nullable Object read() {
+                return typed().withUnreadableAsMiss().decoded(name, content.value());
+            }
+
+            @Override
+            public CompletionStage<Boolean> isUnchangedSince(long stamp) {
+                return entries.requests()
+                        .changedSince(stamp, content.tags())
+                        .thenApply(changed -> !changed.test(name.fingerprint()));
+            }
+
+            @Override
+            public CompletionStage<Long> evict(long since) {
+                return entries.requests()
+                        .evict(name, content.tags(), Math.max(0, since))
+                        .thenApply(evicted -> {
+                            isUnchecked = evicted.stamp() == 0;
+                            if (isUnchecked) {
+                                return ANY_TIME;
+                            }
+                            return evicted.unchanged() || since == ANY_TIME ? evicted.stamp() : CHANGED;
+                        });
+            }
+
+            /** Replaces only a value that was loaded meanwhile: such a write also evicts the local values of other instances. */
+            @Override
+            public CompletionStage<?> store(long stamp) {
+                return isUnchecked
+                        ? put(value, content)
+                        : fill(value, content, stamp, false)
+                                .thenCompose(filled -> filled.existing() == null
+                                        ? CompletableFuture.completedFuture(filled)
+                                        : fill(value, content, stamp, true));
+            }
+        };
+    }
+
+    @Override
+    public CompletionStage<Boolean> remove() {
+        return entries.remove(key, name);
+    }
+}

@@ -1,0 +1,110 @@
+package io.concord.cache.shared;
+
+import io.concord.cache.near.NearCache;
+import io.concord.cache.operation.Call;
+import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.operation.Conditions;
+import io.concord.cache.operation.NearReads;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.ValueStore;
+import io.concord.core.model.Key;
+import io.concord.core.model.Tags;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.UndecodableException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The values of a cache with {@code values=shared}: encoded entries in the cluster, which all instances read. */
+public final class SharedValues implements ValueStore {
+    private final ClusterEntries entries;
+    private final NearReads<Object> copies;
+    private final NearCache near;
+    private final Snapshots snapshots;
+    private final OwnWrites writes;
+    private final Predicate<Key> isSettled;
+
+    public SharedValues(ClusterEntries entries, NearReads<Object> copies, OwnWrites writes) {
+        var store = entries.background().wiring().store();
+        this.entries = entries;
+        this.copies = copies;
+        this.near = store.near();
+        this.snapshots = new Snapshots(store.keys(), store.values());
+        this.writes = writes;
+        this.isSettled = writes::isSettled;
+    }
+
+    @Override
+    public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
+        return skipsCopies(call) ? null : copies.read(entries.stored(key), isSettled, () -> entries.checked(call.resultType()));
+    }
+
+    private boolean skipsCopies(CallContext call) { return near.isBounded() && call.isLoading(); }
+
+    @Override
+    public Slot slot(Object key, Caller caller, CallContext call) {
+        return new SharedSlot(entries, key, entries.nameOfResult(key), caller, call.resultType());
+    }
+
+    @Override
+    public Slot slotToRead(Object key, Caller caller, CallContext call) {
+        var slot = slot(key, caller, call);
+        if (skipsCopies(call) && slot.scope() instanceof Scope.One one) { near.invalidate(one.name()); }
+        return slot;
+    }
+
+    /** The caller relies on an entry, so the rules of JCache for keys apply. */
+    @Override
+    public Slot slotToCreate(Object key, Caller caller, CallContext call) {
+        entries.requireOpen();
+        return new SharedSlot(entries, key, entries.name(key), caller, call.resultType());
+    }
+
+    @Override
+    public List<Key> aliases(Slot slot) { return entries.aliases(slot.key()); }
+
+    @Override
+    public CompletionStage<Boolean> removeAlias(Object key, Key alias) { return entries.remove(key, alias); }
+
+    @Override
+    public CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags) {
+        return create(slot, value, tags, entries.background());
+    }
+
+    private CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags, Call<Object, Object> call) {
+        entries.requireOpen();
+        return new Conditions<>(call).putIfAbsent(entries.stored(slot.key()), value, Tags.of(tags)).thenCompose(done ->
+                done ? CompletableFuture.completedFuture(new FillResult(true, null)) : existing(slot, value, tags));
+    }
+
+    private CompletionStage<FillResult> existing(Slot slot, Object value, Set<String> tags) {
+        var strict = entries.background();
+        return slot.read()
+                .thenCompose(read -> read.value() == null ? create(slot, value, tags) : CompletableFuture.completedFuture(new FillResult(false, read.value())))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof UndecodableException cause && writes.policy().isMiss(cause)
+                                ? create(slot, value, tags, new Call<>(strict.wiring().withUnreadableAsMiss(), strict.where()))
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    @Override
+    public Object keyForLoad(Slot slot) {
+        return slot.scope() instanceof Scope.One one ? snapshots.forLoad(slot.key(), one.name()) : slot.key();
+    }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotKey(Object key) { return snapshots.ofKey(key); }
+
+    @Override
+    public Supplier<@Nullable Object> snapshotValue(Object value) { return snapshots.ofValue(value); }
+
+    @Override
+    public CompletionStage<?> refreshStamp() { return entries.whenOpen().thenCompose(open -> entries.stamps().fetch()); }
+}

@@ -1,7 +1,0 @@
-/**
- * Keeps the results of cached methods in the application's memory. The cluster carries only their invalidations.
- */
-@NullMarked
-package io.concord.jcache.local;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+package io.concord.cache;
+
+import io.concord.cache.store.Scope;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class PendingWritesTest {
+    @Test
+    void a_write_is_settled_before_its_caller_continues() {
+        var pendingWrites = new PendingWrites();
+        var write = new CompletableFuture<Boolean>();
+        var seen = pendingWrites.track(Scope.ALL, write).thenApply(done -> pendingWrites.isEmpty());
+
+        write.complete(true);
+
+        assertThat(seen).isCompletedWithValue(true);
+    }
+}

@@ -1,0 +1,211 @@
+package io.concord.cache.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.core.format.FormatLevel;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Operation;
+import io.concord.jcache.api.Values;
+import io.concord.cache.local.SimulatedApplication.Change;
+import io.concord.cache.local.SimulatedApplication.Instance;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** After a change has returned, no call in any instance returns an older value, whatever is late, lost, paused or restarted. */
+@Tag("random")
+class LocalSimulationTest {
+    private static final long SEED = Long.getLong("random.seed", 1);
+    private static final int SCHEDULES = Integer.getInteger("lending.simulation.schedules", 100);
+    private static final int SEARCH_MAX = 300;
+    private static final Set<SubscriberSafeguard> ALL = EnumSet.allOf(SubscriberSafeguard.class);
+
+    /** The cluster's format level, and the instances beside those with local values. */
+    private enum Setup {
+        LEVEL_4,
+        /** An instance with shared values keeps the caches in the log. */
+        LOGGED,
+        DIRECT,
+        /** Like {@link #DIRECT}, and each load is a put. */
+        BY_HAND,
+        /** An instance with shared values starts later. */
+        LEAVING
+    }
+
+    @Test
+    void no_call_returns_an_old_value() {
+        long hits = 0;
+        long notices = 0;
+        for (long seed = SEED; seed < SEED + SCHEDULES; seed++) {
+            var setup = Setup.values()[(int) (seed % Setup.values().length)];
+            var application = run(seed, setup, Bug.NONE, ALL);
+            assertThat(application.oldValues).as("with -Drandom.seed=%d", seed).isEmpty();
+            hits += application.hits;
+            notices += application.members.notices;
+        }
+        assertThat(notices).isGreaterThan(5L * SCHEDULES);
+
+        assertThat(hits).isGreaterThan(20L * SCHEDULES);
+    }
+
+    @Test
+    void a_call_that_outlasts_its_cache_gets_no_value_that_was_stored_after_the_close() {
+        assertThat(run(868, Setup.BY_HAND, Bug.NONE, ALL).oldValues).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugsOfTheLog")
+    void a_planted_bug_is_found(Bug bug) {
+        assertFound(bug, ALL);
+    }
+
+    /** {@link NoticeSimulationTest} has the others. */
+    static Stream<Bug> bugsOfTheLog() {
+        return Stream.of(Bug.values()).filter(bug -> bug != Bug.NONE && !bug.concernsNotices());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COUNT_FROM_SENDING", "ONLY_RENEWALS_LEASE", "REFUSE_OVERTAKEN_LOAD"})
+    void a_missing_safeguard_is_found(SubscriberSafeguard missing) {
+        assertFound(Bug.NONE, EnumSet.complementOf(EnumSet.of(missing)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_paused_instance_delays_one_eviction_and_keeps_its_other_values(Values ofWriter) {
+        var world = new World(1, Bug.NONE);
+        var application =
+                new SimulatedApplication(world, ofWriter == Values.LOCAL ? FormatLevel.FIFTH : FormatLevel.FOURTH);
+        var reader = application.new Instance(Values.LOCAL, ALL);
+        var writer = application.new Instance(ofWriter, ALL);
+        var tea = application.rows.get(0);
+        application.rows.forEach(reader::call);
+        world.run(1_000);
+        long commands = application.members.commands;
+        world.run(10_000);
+        assertThat(application.members.commands)
+                .as("commands of an idle instance")
+                .isEqualTo(commands);
+
+        reader.connection.pause(3_500);
+        var first = writer.change(tea, Change.EVICT);
+        world.run(3_100);
+        var second = writer.change(tea, Change.EVICT);
+        world.run(1_000);
+        reader.call(tea);
+        world.run(1_000);
+        reader.call(application.rows.get(1));
+
+        assertThat(first).isCompletedWithValueMatching(millis -> millis > 2_000 && millis < 3_100);
+        assertThat(second).isCompletedWithValueMatching(millis -> millis < 50);
+        assertThat(application.hits).isOne();
+        assertThat(application.oldValues).isEmpty();
+    }
+
+    private static void assertFound(Bug bug, Set<SubscriberSafeguard> safeguards) {
+        var found = LongStream.range(0, SEARCH_MAX)
+                .filter(seed ->
+                        !run(seed, Setup.LEVEL_4, bug, safeguards).oldValues.isEmpty())
+                .findFirst();
+
+        assertThat(found).as("a schedule with an old value").isPresent();
+        assertThat(run(found.getAsLong(), Setup.LEVEL_4, Bug.NONE, ALL).oldValues)
+                .as("the same schedule without the bug")
+                .isEmpty();
+    }
+
+    private static SimulatedApplication run(long seed, Setup setup, Bug bug, Set<SubscriberSafeguard> safeguards) {
+        var world = new World(seed, bug);
+        var application =
+                new SimulatedApplication(world, setup == Setup.LEVEL_4 ? FormatLevel.FOURTH : FormatLevel.FIFTH);
+        application.loadsByHand = setup == Setup.BY_HAND;
+        application.blocks = setup != Setup.BY_HAND && seed % 2 == 0;
+        var readers = Stream.generate(() -> application.new Instance(Values.LOCAL, safeguards))
+                .limit(1L + world.random.nextInt(3))
+                .toList();
+        var shared = application.new Instance(Values.SHARED, safeguards);
+        long sharedFrom = switch (setup) {
+            case LEVEL_4, LOGGED -> 0;
+            case DIRECT, BY_HAND -> Long.MAX_VALUE;
+            case LEAVING -> world.random.nextInt(8_000);
+        };
+        var kinds = List.of(Change.values()).subList(0, setup == Setup.LEVEL_4 ? 5 : Change.values().length);
+        var changes = Stream.generate(() -> world.any(kinds)).limit(3).toList();
+        // A few kinds of faults in each schedule meet each other more often than all kinds.
+        var faults =
+                world.random.ints(3, 0, setup == Setup.LEVEL_4 ? 9 : 11).boxed().toList();
+        world.trouble = world.random.nextDouble() / 10;
+        world.every(20, () -> world.any(readers).call(world.any(application.rows)));
+        world.every(
+                100 + world.random.nextInt(500),
+                () -> (world.now >= sharedFrom && world.random.nextBoolean() ? shared : world.any(readers))
+                        .change(world.any(application.rows), world.any(changes)));
+        if (setup == Setup.LOGGED || setup == Setup.LEAVING) {
+            world.after(sharedFrom, () -> world.every(60, () -> shared.call(world.any(application.rows))));
+        }
+        world.every(
+                200 + world.random.nextInt(1_200),
+                () -> disturb(world, application.members, world.any(readers), world.any(faults)));
+        long floodMillis = world.random.nextInt(8_000);
+        if (seed % 16 == 15 || bug == Bug.IGNORE_FORGOTTEN) {
+            world.after(floodMillis, () -> application.members.flood(new Namespace("prices")));
+        }
+        world.run(12_000);
+        return application;
+    }
+
+    /** The instance is silent at both ends of the stall. In between, it can renew although its suspension is proposed. */
+    private static void stall(World world, SimulatedMembers members, SimulatedConnection connection, int millis) {
+        if (world.now > members.diskStallsUntil + 2_000) {
+            members.diskStallsUntil = world.now + 1_500 + millis;
+            connection.cutOffUntil = world.now + 1_500;
+            world.after(1_500L + millis, () -> connection.cutOffUntil = world.now + 1_500);
+        }
+    }
+
+    private static void disturb(World world, SimulatedMembers members, Instance instance, int fault) {
+        int millis = world.random.nextInt(4_000);
+        var cache = new Namespace(world.any(SimulatedApplication.CACHES));
+        Consumer<Operation> operator =
+                operation -> members.write(members.leader, members.command(operation, 10_000), outcome -> {});
+        switch (fault) {
+            case 0 -> {
+                instance.connection.slowUntil = world.now + 1_000;
+                world.after(1_000, () -> instance.connection.pause(millis));
+            }
+            case 1 -> instance.connection.cutOffUntil = world.now + millis;
+            case 2 -> instance.connection.deafUntil = world.now + 2L * millis;
+            case 3 -> members.followerLagsUntil = world.now + 2L * millis;
+            case 4 -> stall(world, members, instance.connection, millis);
+            case 5 -> members.restartLeader();
+            case 6 -> {
+                operator.accept(new DataOperation.DestroyNamespace(cache));
+                world.after(
+                        millis / 8,
+                        () -> operator.accept(new DataOperation.CreateNamespace(cache, Optional.empty(), false)));
+            }
+            case 7 -> {
+                members.followerLagsUntil = world.now + 2L * millis;
+                instance.connection.inMinorityUntil = members.followerLagsUntil;
+            }
+            case 9, 10 -> {
+                instance.connection.atOldLeaderUntil = world.now + millis;
+                members.restartLeader();
+            }
+            default -> {
+                instance.connection.slowUntil = world.now + millis / 4;
+                world.after(millis / 4, () -> instance.close(cache.name()));
+            }
+        }
+    }
+}

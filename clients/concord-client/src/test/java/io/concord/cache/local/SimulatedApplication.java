@@ -1,0 +1,283 @@
+package io.concord.cache.local;
+
+import io.concord.core.operation.DataOperation;
+import io.concord.jcache.SimulatedManagers;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.Values;
+import io.concord.cache.ChangeSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import javax.cache.configuration.MutableConfiguration;
+
+/** Instances with real cache managers that cache the versions of a few rows. Records each call that returns an old version. */
+final class SimulatedApplication {
+    static final List<String> CACHES = List.of("prices", "pages");
+    private static final SimulatedManagers MANAGERS = new SimulatedManagers();
+
+    final List<Row> rows = List.of(new Row("prices", "tea"), new Row("prices", "rice"), new Row("pages", "tea"));
+    final List<String> oldValues = new ArrayList<>();
+    final SimulatedMembers members;
+    long hits;
+
+    private final World world;
+
+    /** A row of the database. Its key is also the tag of its cached values. */
+    static final class Row {
+        private final String cache;
+        private final String key;
+        private long version;
+
+        /** The version of the newest change that has returned. */
+        private long floor;
+
+        /** The version of a put that is not in the log yet, or 0. Puts must reach the cache in the order of the database. */
+        private long lockedBy;
+
+        Row(String cache, String key) {
+            this.cache = cache;
+            this.key = key;
+        }
+
+        String cache() {
+            return cache;
+        }
+
+        long version() {
+            return version;
+        }
+    }
+
+    enum Change {
+        EVICT,
+        PUT,
+        FILL_OR_EVICT,
+        CLEAR,
+        EVICT_TAG,
+        TRANSACTION,
+        /** Its writer commits so often that it has a standing will, or that its block replaces the notice. */
+        BUSY_TRANSACTION
+    }
+
+    /** Whether the instances load with get and put, so that their puts have digests. */
+    boolean loadsByHand;
+
+    /** Whether transactions block their keys before the commit, as those of Hibernate do. */
+    boolean blocks;
+
+    private record Load(long stamp, CompletableFuture<Object> value) {}
+
+    private record Policy(Values values) implements ResultPolicy {
+        @Override
+        public Optional<ResultMode> mode() {
+            return Optional.of(new ResultMode(values, OnUnavailable.MISS));
+        }
+
+        @Override
+        public Set<String> tags(Object key, Object value) {
+            return Set.of(key.toString());
+        }
+
+        @Override
+        public boolean isMiss(Throwable failure) {
+            return true;
+        }
+
+        @Override
+        public void notStored(Throwable failure) {}
+    }
+
+    SimulatedApplication(World world, int formatLevel) {
+        this.world = world;
+        this.members = new SimulatedMembers(world, formatLevel);
+        members.onCommit = operation -> {
+            if (operation instanceof DataOperation.Invalidate put && put.tags().isEmpty()) {
+                rows.stream()
+                        .filter(row -> put.at().namespace().name().equals(row.cache)
+                                && put.at().key().text().endsWith(row.key))
+                        .forEach(row -> row.lockedBy = 0);
+            }
+        };
+    }
+
+    final class Instance {
+        final SimulatedConnection connection = new SimulatedConnection(world, members);
+        private final ConcordCaches manager;
+        private final Values values;
+        private final Map<String, CachedResults> open = new HashMap<>();
+        private final Map<Row, Load> lastLoads = new HashMap<>();
+
+        Instance(Values values, Set<SubscriberSafeguard> safeguards) {
+            this.values = values;
+            this.manager = MANAGERS.create(connection, connection, new LocalCaches(connection, connection, safeguards));
+            manager.configureCaches(cache -> cache.resultModeByDefault(Optional.of(values), Optional.empty()));
+        }
+
+        private CachedResults results(Row row) {
+            return open.computeIfAbsent(
+                    row.cache,
+                    name -> ((ConcordCache<?, ?>) manager.createCache(name, new MutableConfiguration<>()))
+                            .results(new Policy(values)));
+        }
+
+        /** The next call opens the cache again. */
+        void close(String cache) {
+            if (!connection.isPaused() && open.remove(cache) != null) {
+                manager.getCache(cache).close();
+            }
+        }
+
+        void call(Row row) {
+            if (connection.isPaused()) {
+                return;
+            }
+            long floor = row.floor;
+            var call = values == Values.SHARED || world.random.nextBoolean()
+                    ? get(row, results(row))
+                    : getSynchronized(row, results(row));
+            hits += call.thenAccept(version -> {
+                                if ((Long) version < floor) {
+                                    oldValues.add(row.cache + "/" + row.key + " is " + version + ", not " + floor
+                                            + ", at " + world.now + " ms");
+                                }
+                            })
+                            .toCompletableFuture()
+                            .isDone()
+                    ? 1
+                    : 0;
+        }
+
+        private CompletionStage<Object> get(Row row, CachedResults results) {
+            return results.getAsync(row.key).thenCompose(found -> {
+                long stamp = results.stamp();
+                return found != null
+                        ? CompletableFuture.completedFuture(found)
+                        : load(row, stamp)
+                                .thenCompose(value -> store(
+                                                results,
+                                                row,
+                                                value,
+                                                world.has(Bug.STAMP_AFTER_LOAD) ? results.stamp() : stamp)
+                                        .thenApply(filled -> value));
+            });
+        }
+
+        private CompletionStage<?> store(CachedResults results, Row row, Object value, long stamp) {
+            return loadsByHand
+                    ? results.forDirectPuts().fillOrEvict(row.key, value, stamp)
+                    : results.fill(row.key, value, stamp);
+        }
+
+        private CompletionStage<Object> getSynchronized(Row row, CachedResults results) {
+            var other = lastLoads.get(row);
+            if (other != null
+                    && !other.value().isDone()
+                    && (world.has(other.stamp() == results.stamp() ? Bug.JOIN_WITHOUT_LEASE : Bug.JOIN_OVERTAKEN_LOAD)
+                            || (world.has(Bug.JOIN_LOAD_WHILE_ANNOUNCED)
+                                    && other.stamp() == results.stamp()
+                                    && results.whenReady().toCompletableFuture().isDone()))) {
+                return other.value();
+            }
+            return results.getAsync(row.key, () -> load(row, results.stamp()), step -> connection.later(0, step));
+        }
+
+        private CompletionStage<Object> load(Row row, long stamp) {
+            long version = row.version;
+            var value = new CompletableFuture<Object>();
+            lastLoads.put(row, new Load(stamp, value));
+            connection.later(
+                    world.random.nextInt(world.random.nextDouble() < 2 * world.trouble ? 4_000 : 30),
+                    () -> value.complete(version));
+            return value;
+        }
+
+        long stamp(Row row) {
+            return results(row).stamp();
+        }
+
+        void put(Row row, long version, long stamp) {
+            results(row).put(row.key, version, Set.of(), stamp);
+        }
+
+        void fill(Row row, long version, long stamp) {
+            results(row).fill(row.key, version, stamp);
+        }
+
+        /** Evicts a row in a transaction, and announces that. It does not wait, because the promise needs no announcement. */
+        CacheTransaction begin(Row row, boolean isBusy) {
+            for (int i = 0; isBusy && i < 9; i++) {
+                begin(new Row(row.cache, "filler"), false).end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});
+            }
+            var transaction = CacheTransaction.collecting(null);
+            if (blocks) {
+                transaction.open().changes(ChangeSet::blocking);
+            }
+            var context = new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false);
+            transaction.write(false, () -> results(row).in(context).evict(row.key), sent -> {});
+            transaction.beforeCommit();
+            return transaction;
+        }
+
+        /** Changes the row in the database, and completes when the transaction has returned. */
+        CompletionStage<?> commit(Row row, CacheTransaction transaction) {
+            if (row.lockedBy != 0) {
+                return transaction.end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});
+            }
+            long version = ++row.version;
+            return transaction
+                    .end(CacheTransaction.Outcome.COMMITTED, part -> {})
+                    .thenRun(() -> row.floor = Math.max(row.floor, version));
+        }
+
+        /** Changes the row in the database, and dies. The change counts at once. */
+        void commitAndDie(Row row) {
+            row.floor = ++row.version;
+            connection.pause(Integer.MAX_VALUE);
+        }
+
+        /** Completes with the time that the change has taken; at once if it cannot begin. */
+        CompletionStage<Long> change(Row row, Change change) {
+            if (connection.isPaused() || row.lockedBy != 0) {
+                return CompletableFuture.completedFuture(0L);
+            }
+            long began = world.now;
+            if (change == Change.TRANSACTION || change == Change.BUSY_TRANSACTION) {
+                var transaction = begin(row, change == Change.BUSY_TRANSACTION);
+                var ended = new CompletableFuture<Long>();
+                connection.later(
+                        world.random.nextInt(world.random.nextBoolean() ? 2_000 : 40),
+                        () -> commit(row, transaction).thenRun(() -> ended.complete(world.now - began)));
+                return ended;
+            }
+            long version = ++row.version;
+            var results = loadsByHand ? results(row).forDirectPuts() : results(row);
+            row.lockedBy =
+                    change == Change.PUT || (change == Change.FILL_OR_EVICT && values == Values.SHARED) ? version : 0;
+            CompletionStage<?> sent = switch (change) {
+                case EVICT, TRANSACTION, BUSY_TRANSACTION -> results.evict(row.key);
+                case PUT -> results.put(row.key, version, Set.of());
+                case FILL_OR_EVICT -> results.fillOrEvict(row.key, version, results.stamp());
+                case CLEAR -> results.clear();
+                case EVICT_TAG -> manager.evictTagAsync(row.key);
+            };
+            return sent.whenComplete((done, failure) -> row.lockedBy = row.lockedBy == version ? 0 : row.lockedBy)
+                    .thenApply(done -> {
+                        row.floor = Math.max(row.floor, version);
+                        return world.now - began;
+                    });
+        }
+    }
+}

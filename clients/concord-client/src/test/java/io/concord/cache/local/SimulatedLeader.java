@@ -1,0 +1,133 @@
+package io.concord.cache.local;
+
+import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Notice;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Position;
+import io.concord.core.protocol.batch.BatchOperation.Listen;
+import io.concord.core.protocol.batch.BatchOperation.Notify;
+import io.concord.core.protocol.batch.BatchOperation.ToLeader;
+import io.concord.core.protocol.batch.BatchOutcome.News;
+import io.concord.core.relay.NoticeBoard;
+import io.concord.core.state.Dismissals.Heard;
+import io.concord.core.state.Subscriptions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The leader of one term, around the real {@link NoticeBoard}. It goes on after it is deposed. */
+final class SimulatedLeader {
+    private final World world;
+    private final SimulatedMembers members;
+    private final NoticeBoard board;
+    private final Set<Long> numbersOfEnds = new HashSet<>();
+    private Subscriptions view;
+
+    SimulatedLeader(World world, SimulatedMembers members, long term, Subscriptions view) {
+        this.world = world;
+        this.members = members;
+        this.view = view;
+        this.board = new NoticeBoard(term, view, world.now);
+    }
+
+    void advance(Subscriptions next) {
+        view = next;
+        board.advance(next);
+    }
+
+    void pulse() {
+        noteEnds(() -> board.pulse(world.now));
+    }
+
+    private void noteEnds(Runnable step) {
+        long before = number();
+        step.run();
+        for (long number = before + 1; number <= number(); number++) {
+            numbersOfEnds.add(number);
+        }
+    }
+
+    Heard withNotices(long subscriber, Heard heard) {
+        return board.withNotices(subscriber, heard);
+    }
+
+    void serve(ToLeader request, Consumer<Outcome> answer) {
+        var listen = request.listen();
+        board.heard(world.has(Bug.CONFIRM_OTHER_TERM) ? inOwnTerm(listen) : listen, SimulatedMembers.AUTHOR, world.now);
+        Runnable ended = () -> answer.accept(news(listen));
+        if (request instanceof Notify notify
+                && notify.term() != board.term()
+                && world.has(Bug.ANSWER_OF_OTHER_TERM_COUNTS)) {
+            answer.accept(new News(0, listen.seen(), true, 0, List.of(), Invalidated.NOTHING));
+        } else if (request instanceof Notify notify) {
+            post(notify, ended);
+        } else if (listen.renews()) {
+            board.served(world.now);
+            ended.run();
+        } else {
+            members.await(() -> board.hasNews(listen, view), ended, ended);
+        }
+        members.wake();
+    }
+
+    private Listen inOwnTerm(Listen listen) {
+        var seen = listen.seen();
+        var position =
+                new Position(seen.stamp(), board.term(), seen.term() == board.term() ? seen.number() : Long.MAX_VALUE);
+        return new Listen(listen.subscriber(), listen.client(), position, List.of(), false, listen.delivered());
+    }
+
+    private void post(Notify request, Runnable ended) {
+        if (request.term() != board.term()) {
+            ended.run();
+            return;
+        }
+        noteEnds(() -> board.post(
+                new Notify(request.listen(), request.term(), List.of(), request.ends(), false),
+                SimulatedMembers.AUTHOR,
+                world.now));
+        var posted = board.post(request, SimulatedMembers.AUTHOR, world.now).orElseThrow();
+        if (world.has(Bug.END_BEFORE_COMMIT)) {
+            var announced = request.notices().stream().map(Notice::announcement).toList();
+            board.post(
+                    new Notify(request.listen(), request.term(), List.of(), announced, false),
+                    SimulatedMembers.AUTHOR,
+                    world.now);
+        }
+        members.await(() -> board.isConfirmed(posted) || world.has(Bug.NO_WAIT_FOR_CONFIRMATION), ended, () -> {});
+    }
+
+    private long number() {
+        var nothing = new Listen(0, "", Position.BEGINNING, List.of(), false, 0);
+        return board.answer(nothing, SimulatedMembers.AUTHOR, view).position().number();
+    }
+
+    private News news(Listen request) {
+        var real = board.answer(request, SimulatedMembers.AUTHOR, view);
+        boolean isNewTerm = request.seen().term() != board.term() && request.subscriber() != 0;
+        return new News(
+                real.revision(),
+                real.position(),
+                real.active() || (isNewTerm && world.has(Bug.REMOVED_KEEPS_VALUES)),
+                world.has(Bug.NEW_LEADER_ALLOWS_STORES) ? 0 : real.recovery(),
+                real.caches().stream().map(this::withBugs).toList(),
+                real.tags());
+    }
+
+    private CacheNews withBugs(CacheNews real) {
+        var noticed = real.noticed();
+        var slots = noticed.slots().stream()
+                .filter(slot -> !(world.has(Bug.STORE_LOAD_FROM_BLOCKED_TIME) && numbersOfEnds.contains(slot.stamp())))
+                .toList();
+        boolean keeps =
+                noticed.all() == 1 && (world.has(Bug.NEWCOMER_KEEPS_VALUES) || world.has(Bug.REMOVED_KEEPS_VALUES));
+        return new CacheNews(
+                real.namespace(),
+                real.direct() || world.has(Bug.SHARED_ENTRY_IN_DIRECT_CACHE),
+                real.logged(),
+                new Invalidated(keeps ? 0 : noticed.all(), slots),
+                world.has(Bug.STORE_WHILE_ANNOUNCED) ? Invalidated.NOTHING : real.open());
+    }
+}

@@ -1,0 +1,280 @@
+package io.concord.cache.local;
+
+import io.concord.core.command.Command;
+import io.concord.core.command.LeasePermissions;
+import io.concord.core.command.Origin;
+import io.concord.core.model.Author;
+import io.concord.core.model.Entry;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Key;
+import io.concord.core.model.Namespace;
+import io.concord.core.model.Precondition;
+import io.concord.core.model.RequestId;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.Operation;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Reply;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.operation.Transaction;
+import io.concord.core.protocol.batch.BatchOperation.Changes;
+import io.concord.core.protocol.batch.BatchOutcome.Changed;
+import io.concord.core.state.Dismissals;
+import io.concord.core.state.Dismissals.Heard;
+import io.concord.core.state.Keyspace;
+import io.concord.core.state.KeyspaceView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** A leader and a follower around the real state machine and the real {@link Dismissals}. Consensus is assumed to be correct. */
+final class SimulatedMembers {
+    static final long WAIT_MILLIS = 2_000;
+    static final Author AUTHOR = new Author("https://issuer.example", "alice");
+
+    final int formatLevel;
+    final Member leader = new Member();
+    final Member follower = new Member();
+    long followerLagsUntil;
+
+    /** Nothing commits until then, but reads continue. */
+    long diskStallsUntil;
+
+    long commands;
+    long notices;
+    Consumer<Operation> onCommit = operation -> {};
+
+    private final World world;
+    private final Keyspace keyspace = new Keyspace();
+    private final List<BooleanSupplier> waits = new ArrayList<>();
+    private final Map<Operation, Reply> lastDeletes = new HashMap<>();
+    private final Set<Long> forgottenStamps = new TreeSet<>();
+    private final List<SimulatedLeader> leaders = new ArrayList<>();
+    private Dismissals dismissals = new Dismissals();
+    private long requests;
+
+    /** The applied state of a member, and the confirmations in its memory. */
+    static final class Member {
+        private final Map<Long, Heard> heard = new HashMap<>();
+        private KeyspaceView view = new Keyspace().view();
+
+        private Heard heard(long id) {
+            return heard.getOrDefault(id, Heard.NEVER);
+        }
+    }
+
+    SimulatedMembers(World world, int formatLevel) {
+        this.world = world;
+        this.formatLevel = formatLevel;
+        keyspace.reach(formatLevel);
+        leader.view = keyspace.view();
+        elect();
+        world.every(Dismissals.INTERVAL_MILLIS, () -> {
+            present().pulse();
+            dismissals
+                    .next(leader.view, id -> present().withNotices(id, leader.heard(id)), world.now, 0)
+                    .ifPresent(this::propose);
+            leader.view
+                    .subscriptions()
+                    .dueShare(id -> world.has(Bug.SHARED_WITHOUT_WAIT)
+                            ? Long.MAX_VALUE
+                            : leader.heard(id).stamp())
+                    .ifPresent(stamp -> afterCommit(() -> apply(new Command.Share(0, stamp))));
+            wake();
+        });
+    }
+
+    private void elect() {
+        leaders.add(new SimulatedLeader(world, this, leaders.size() + 1L, leader.view.subscriptions()));
+    }
+
+    SimulatedLeader present() {
+        return leaders.get(leaders.size() - 1);
+    }
+
+    /** Returns the leader of a term, even if it is deposed. */
+    SimulatedLeader of(long term) {
+        return term == 0 ? present() : leaders.get((int) term - 1);
+    }
+
+    Optional<Entry> get(EntryName at) {
+        return leader.view.get(at);
+    }
+
+    long stamp() {
+        return leader.view.stamp();
+    }
+
+    private void propose(Command.Dismiss dismiss) {
+        afterCommit(() -> apply(dismiss));
+        if (world.has(Bug.CLOSED_CONNECTION_ENDS_LEASE)) {
+            remove(dismiss.suspended());
+        }
+        if (world.has(Bug.COUNT_FROM_PROPOSAL)) {
+            world.after(Subscribe.LEASE_MILLIS, () -> remove(dismiss.suspended()));
+        }
+    }
+
+    private void remove(List<Long> suspended) {
+        afterCommit(() -> apply(new Command.Dismiss(0, List.of(), suspended)));
+    }
+
+    void restartLeader() {
+        dismissals = new Dismissals();
+        leader.heard.clear();
+        elect();
+        if (world.has(Bug.NEW_LEADER_SKIPS_TERM)) {
+            remove(leader.view.subscriptions().all().stream()
+                    .map(one -> one.id())
+                    .toList());
+        }
+    }
+
+    /** Evicts so many other keys that the table of a cache forgets. */
+    void flood(Namespace cache) {
+        for (int first = 0; first < 4_200; first += 100) {
+            var deletes = IntStream.range(first, first + 100)
+                    .<DataOperation.Step>mapToObj(i -> new DataOperation.Delete(
+                            new EntryName(cache, new Key("i:" + i)), Precondition.none(), false));
+            apply(command(new Transaction(List.of(), deletes.toList(), List.of()), 0));
+        }
+        forgottenStamps.add(leader.view
+                .subscriptions()
+                .changes(new Changes(0, "", 0, List.of(cache), true), AUTHOR)
+                .caches()
+                .get(0)
+                .all());
+    }
+
+    Command.Write command(Operation operation, long timeoutMillis) {
+        var origin = new Origin(
+                AUTHOR, Optional.empty(), new RequestId("r" + requests++), 0, world.now, LeasePermissions.OWN, 0);
+        return new Command.Write(origin, world.now + timeoutMillis, operation);
+    }
+
+    void write(Member at, Command.Write write, Consumer<Outcome> answer) {
+        afterCommit(() -> {
+            var reply = decide(write);
+            if (!reply.replayed()) {
+                onCommit.accept(write.operation());
+            }
+            await(() -> mayAnswer(at, reply), () -> answer.accept(reply.outcome()), () -> {});
+        });
+    }
+
+    private Reply decide(Command.Write write) {
+        if (world.has(Bug.SECOND_EVICT_SHARES_STAMP) && write.operation() instanceof DataOperation.Delete) {
+            return lastDeletes.compute(
+                    write.operation(), (delete, last) -> last == null || mayAnswer(leader, last) ? apply(write) : last);
+        }
+        if (world.has(Bug.REUSE_ID) && write.operation() instanceof Subscribe farewell && farewell.leaves()) {
+            // With one id, a late farewell also ends the client's next subscription.
+            leader.view
+                    .subscriptions()
+                    .all()
+                    .forEach(one -> apply(command(new Subscribe(one.id(), farewell.client(), List.of()), 0)));
+        }
+        return apply(write);
+    }
+
+    private boolean mayAnswer(Member at, Reply reply) {
+        if (reply.invalidation().isEmpty()
+                || world.has(Bug.ANSWER_AT_COMMIT)
+                || (world.has(Bug.REPLAY_SKIPS_WAIT) && reply.replayed())) {
+            return true;
+        }
+        var write = reply.invalidation().get();
+        var subscriptions = at.view.subscriptions();
+        if (world.has(Bug.SUBSCRIBERS_FROM_OLD_VIEW)) {
+            return subscriptions.all().stream()
+                    .allMatch(one -> at.heard(one.id()).stamp() >= write.stamp());
+        }
+        if (world.has(Bug.FIRST_CONFIRMATION_WINS)
+                && at.heard.values().stream().anyMatch(one -> one.stamp() >= write.stamp())) {
+            return true;
+        }
+        return subscriptions.isConfirmed(
+                write,
+                id -> world.has(Bug.IGNORE_SUSPENDED)
+                                && subscriptions.find(id).orElseThrow().suspended()
+                        ? Long.MAX_VALUE
+                        : at.heard(id).stamp());
+    }
+
+    void confirm(long id, long stamp) {
+        for (var member : id == 0 ? List.<Member>of() : List.of(leader, follower)) {
+            world.send(() -> {
+                var known = member.heard(id);
+                member.heard.put(id, new Heard(Math.max(stamp, known.stamp()), known.count() + 1));
+                wake();
+            });
+        }
+    }
+
+    void read(Member at, Changes request, Consumer<Outcome> answer) {
+        var source = request.renews() && !world.has(Bug.RENEW_WITHOUT_BARRIER) ? leader : at;
+        Runnable ended = () -> answer.accept(changes(source.view, request));
+        await(
+                () -> request.renews() || at.view.subscriptions().newestStamp(request.namespaces()) > request.seen(),
+                ended,
+                ended);
+    }
+
+    private Changed changes(KeyspaceView view, Changes request) {
+        var real = view.subscriptions().changes(request, AUTHOR);
+        boolean isListed = view.subscriptions().find(request, AUTHOR).isPresent();
+        var caches = real.caches().stream()
+                .map(cache -> world.has(Bug.IGNORE_FORGOTTEN) && forgottenStamps.contains(cache.all())
+                        ? new Invalidated(0, cache.slots())
+                        : cache);
+        return new Changed(
+                real.revision(),
+                real.stamp(),
+                real.active() || world.has(isListed ? Bug.RENEW_SUSPENDED : Bug.RENEW_UNKNOWN),
+                caches.toList(),
+                real.tags());
+    }
+
+    void await(BooleanSupplier condition, Runnable met, Runnable timedOut) {
+        long end = world.now + world.random.nextLong(WAIT_MILLIS);
+        BooleanSupplier wait = () -> {
+            boolean isMet = condition.getAsBoolean();
+            boolean ends = isMet || world.now >= end;
+            if (ends) {
+                (isMet ? met : timedOut).run();
+            }
+            return ends;
+        };
+        if (!wait.getAsBoolean()) {
+            waits.add(wait);
+        }
+    }
+
+    private void afterCommit(Runnable task) {
+        world.after(diskStallsUntil - world.now, task);
+    }
+
+    private Reply apply(Command command) {
+        commands++;
+        var reply = keyspace.apply(world.now, command).reply();
+        leader.view = keyspace.view();
+        var following = world.has(Bug.DEPOSED_LEADER_SEES_FAREWELL) ? leaders : List.of(present());
+        following.forEach(one -> one.advance(leader.view.subscriptions()));
+        wake();
+        return reply;
+    }
+
+    void wake() {
+        if (world.now >= followerLagsUntil) {
+            follower.view = leader.view;
+        }
+        waits.removeIf(BooleanSupplier::getAsBoolean);
+    }
+}

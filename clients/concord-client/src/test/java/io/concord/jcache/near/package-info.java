@@ -1,5 +1,0 @@
-/** Tests that a near cache serves entries from memory, and never older ones than its bound allows. */
-@NullMarked
-package io.concord.jcache.near;
-
-import org.jspecify.annotations.NullMarked;
