@@ -195,10 +195,10 @@ class AsynchronousCall extends MethodCall {
         running.lock();
         try {
             if (body == null && thrown == null) {
-                snapshots().beforeBody(getMethod());
+                run().snapshots.beforeBody(getMethod());
                 joined = DatabaseWork.transaction();
                 body = runBody();
-                snapshots().afterBody();
+                run().snapshots.afterBody();
             }
         } catch (Throwable e) {
             thrown = e;
@@ -229,7 +229,7 @@ class AsynchronousCall extends MethodCall {
 
     final void leaveThread(CachedResults cache, Object key) {
         leavesThread = true;
-        snapshots().ofArguments(cache, key, method().keyArguments);
+        run().snapshots.ofArguments(cache, key, method().keyArguments);
     }
 
     /** Returns an executor for a single task, which gets the context that this thread has now. */

@@ -76,6 +76,9 @@ final class CachedMethod {
     final boolean isSync;
     final boolean isOfAsync;
 
+/** See {@link Source#isAsynchronous}. */
+final boolean isAsynchronous;
+
     /** The type of the values that Spring stores. */
     final Type resultType;
 
@@ -89,7 +92,7 @@ final class CachedMethod {
     final Method specific;
 
     private final Source source;
-    private volatile @Nullable List<ForeseenChange> changes;
+    private volatile @Nullable List<EvictionPlan> changes;
 
     private CachedMethod(Source source, Method method, Class<?> target) {
         var all = source.aspect() instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
@@ -102,12 +105,13 @@ final class CachedMethod {
         this.hasCachePut = operations.stream().anyMatch(CachePutOperation.class::isInstance);
         this.loadCondition = new LoadCondition(this.specific, operations);
         this.onlyLoads = operations.stream().allMatch(CacheableOperation.class::isInstance);
-        this.isSync = operations.stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
+        this.isAsynchronous = source.isAsynchronous(method);
+this.isSync = operations.stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
         this.isOfAsync = AnnotatedElementUtils.hasAnnotation(target, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(specific, Async.class);
         // The annotations of JSR-107 store a result as it is.
         this.resultType = source.aspect() instanceof CacheAspectSupport
-                ? ResultTypes.content(method, target, source.isAsynchronous(method))
+                ? ResultTypes.content(method, target, isAsynchronous)
                 : ResultTypes.returned(method, target).getType();
         this.keyArguments = IntStream.range(0, method.getParameterCount())
                 .filter(i -> keyMentions(i, names != null && i < names.length ? names[i] : null))
@@ -115,7 +119,9 @@ final class CachedMethod {
                 .toList();
     }
 
-    private boolean keyMentions(int index, @Nullable String name) {
+    String name() { return specific.getDeclaringClass().getSimpleName() + "." + specific.getName(); }
+
+private boolean keyMentions(int index, @Nullable String name) {
         var mention =
                 Pattern.compile("#([ap]" + index + "|" + name + ")\\b|\\bargs\\b(?!\\[)|\\bargs\\[" + index + "]");
         return operations.stream()
@@ -124,12 +130,12 @@ final class CachedMethod {
     }
 
     /** Returns the evictions and puts that follow the body. */
-    List<ForeseenChange> changesAfterBody() {
+    List<EvictionPlan> changesAfterBody() {
         var known = changes;
         if (known == null) {
             known = source.aspect() instanceof CacheAspectSupport spring
-                    ? ForeseenChange.of(operations, spring, mayHaveDecorator())
-                    : List.of(ForeseenChange.UNKNOWN);
+                    ? EvictionPlan.of(operations, spring, mayHaveDecorator())
+                    : List.of(EvictionPlan.UNKNOWN);
             changes = known;
         }
         return known;

@@ -188,8 +188,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
 
     @Override
     public @Nullable Cache getCache(String name) {
-        MethodCall.resolved(() -> ConcordSpringCache.partOf(opened.get(name)));
-        return super.getCache(name);
+        return ConcordSpringCache.resolved(super.getCache(name), name, opened);
     }
 
     /** Returns the cache without its transaction-aware wrapper, or null if there is no such cache. */

@@ -30,8 +30,7 @@ public class ConcordJCacheManager extends JCacheCacheManager {
 
     @Override
     public @Nullable Cache getCache(String name) {
-        MethodCall.resolved(() -> ConcordSpringCache.partOf(opened.get(name)));
-        return super.getCache(name);
+        return ConcordSpringCache.resolved(super.getCache(name), name, opened);
     }
 
     /** Returns the caches that are open now. */

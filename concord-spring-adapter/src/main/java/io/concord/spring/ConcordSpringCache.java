@@ -1,5 +1,7 @@
 package io.concord.spring;
 
+import org.springframework.cache.Cache;
+import java.util.Map;
 import io.concord.spi.Failures;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
@@ -55,9 +57,12 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         this.retrievals = new Retrievals(methods, continuations);
     }
 
-    static @Nullable MethodCache partOf(@Nullable ConcordSpringCache open) {
-        return open == null ? null : open.methods;
-    }
+    /** Tells the current call of a cache that a manager returns, and returns that cache. */
+static @Nullable Cache resolved(@Nullable Cache returned, String name, Map<String, ConcordSpringCache> opened) {
+ var own = returned instanceof ConcordSpringCache plain ? plain : opened.get(name);
+ if (own != null) { MethodCall.resolved(own.methods); }
+ return returned;
+}
 
     @Override
     public final String getName() {

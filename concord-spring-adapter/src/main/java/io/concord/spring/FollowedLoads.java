@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
 final class FollowedLoads {
     private static final ThreadLocal<@Nullable Load> INNERMOST = new ThreadLocal<>();
 
-    private FollowedLoads() {}
+    /** Spares each hit the thread-local in an application that follows no database. */
+private static volatile boolean isUsed;
+
+private FollowedLoads() {}
 
     static @Nullable Load current() {
-        return INNERMOST.get();
+        return isUsed ? INNERMOST.get() : null;
     }
 
     /** @param isAsynchronous whether the body returns a future or a publisher */
@@ -22,7 +25,8 @@ final class FollowedLoads {
             DatabaseFollower follower, boolean isAsynchronous, LoadingThreads.Step<T, E> body, Consumer<Basis> ended)
             throws E {
         OptionalLong oldestData = DatabaseWork.oldestData();
-        var outer = INNERMOST.get();
+        if (!isUsed) { isUsed = true; }
+var outer = INNERMOST.get();
         var load = follower.beginLoad(oldestData);
         INNERMOST.set(load);
         Object content = null;

@@ -127,7 +127,7 @@ final class JtaTransactions implements Synchronization {
     @Override
     public void beforeCompletion() {
         changes.beforeCommit();
-        Forecast.await(changes.announce());
+        CommitListeners.await(changes.announce());
     }
 
     @Override

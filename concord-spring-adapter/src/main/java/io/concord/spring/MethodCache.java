@@ -1,5 +1,7 @@
 package io.concord.spring;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.concord.spi.Failures;
 import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.CacheTransaction;
@@ -50,7 +52,8 @@ final class MethodCache extends OutagePolicy {
     
     
     
-    private final TagResolver resolver;
+    private final List<MethodCache> alone = List.of(this);
+private final TagResolver resolver;
     private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
     /** The application's code that a cache calls. */
@@ -86,7 +89,16 @@ final class MethodCache extends OutagePolicy {
         return new FollowedResults(stored, new FollowedValues(name, own, state, verifier), null);
     }
 
-    /** @param call null for a direct use of the cache, whose context is that of its thread */
+    /** Allocates nothing for the first cache of a call. */
+List<MethodCache> appendedTo(List<MethodCache> earlier) {
+ if (earlier.isEmpty()) { return alone; }
+ var all = new ArrayList<>(earlier);
+ all.remove(this);
+ all.add(this);
+ return all;
+}
+
+/** @param call null for a direct use of the cache, whose context is that of its thread */
     CachedResults in(@Nullable CallContext call) {
         if (call != null) {
             return results.in(call);

@@ -78,7 +78,7 @@ class ReactiveCall extends AsynchronousCall {
         return cache == null
                 ? body
                 : Flux.defer(() -> {
-                    var elements = snapshots().newElements();
+                    var elements = run().snapshots.newElements();
                     return body.doOnNext(element -> elements.add(cache.results.snapshotValue(element)));
                 });
     }

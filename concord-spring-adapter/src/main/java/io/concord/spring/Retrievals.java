@@ -127,7 +127,7 @@ final class Retrievals {
         call.leaveThread(results, key);
         var context = call.withContext(Runnable::run);
         Supplier<CompletionStage<Object>> body = () -> CompletableFuture.supplyAsync(loader, context)
-                .thenCompose(loading -> call.snapshots().isRaced()
+                .thenCompose(loading -> call.run().snapshots.isRaced()
                         // The eviction makes the cluster refuse the value.
                         ? evict(snapshot).handle((done, failure) -> loading).thenCompose(stage -> stage)
                         : loading);

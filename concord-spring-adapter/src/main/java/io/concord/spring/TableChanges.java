@@ -40,7 +40,7 @@ public final class TableChanges {
         public void announce() {
             try {
                 changes.beforeCommit();
-                Forecast.await(changes.announce());
+                CommitListeners.await(changes.announce());
             } catch (RuntimeException e) {
                 changes.end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});
                 throw e;

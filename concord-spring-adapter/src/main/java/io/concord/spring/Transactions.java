@@ -200,10 +200,10 @@ final class Transactions implements TransactionSynchronization {
         completing = true;
         if (changes != null) {
             changes.beforeCommit();
-            Forecast.await(changes.announce());
+            CommitListeners.await(changes.announce());
         }
         if (atomic && !readOnly) {
-            Forecast.beforeCommit(TransactionSynchronizationManager.getCurrentTransactionName());
+            CommitListeners.beforeCommit(TransactionSynchronizationManager.getCurrentTransactionName());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.util.Objects;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
@@ -45,15 +46,17 @@ record Writes(
     /** Decides now whether a put is a load or a change. It stores the key of the call and the value that the method has returned. */
     Write put(Object key, @Nullable Object value, boolean delayed) {
         var call = MethodCall.current();
-        var miss = call == null ? null : call.missOf(cache, key);
-        if (call != null && call.verifies(cache, key, value)) {
+        var misses = call == null ? null : call.misses();
+var miss = misses == null ? null : misses.ofPut(cache, key);
+var check = call == null ? null : call.check();
+if (call != null && check != null && check.isOf(cache, key)) { check.compare(call.name(), value);
             return new Write(call, true, results -> CompletableFuture.completedFuture(false));
         }
         var stamp = directMisses.take(key);
-        var isLoad = call != null && miss != null && call.isLoad(value);
+        var isLoad = call != null && misses != null && miss != null && misses.isLoad(call.getArguments(), value);
         var store = call == null ? direct(stamp, delayed) : ofMethod(call, miss, isLoad);
-        var raced = call != null && call.snapshots().isRaced();
-        var returned = call == null || value == null ? value : call.snapshots().asReturned(value);
+        var raced = call != null && call.run().snapshots.isRaced();
+        var returned = call == null || value == null ? value : call.run().snapshots.asReturned(value);
         Supplier<@Nullable Object> keys = miss != null && miss.key().equals(key)
                 ? miss.snapshot()
                 : delayed ? cache.results.snapshotKey(key) : () -> key;
@@ -71,9 +74,9 @@ record Writes(
         });
     }
 
-    private Store ofMethod(MethodCall call, MethodCall.@Nullable Miss miss, boolean isLoad) {
+    private Store ofMethod(MethodCall call, CallMisses.@Nullable Miss miss, boolean isLoad) {
         if (miss == null) {
-            var age = call.ageOfPut();
+            var age = call.run().ageOfPut(call.oldestData());
             var since = age.isPresent() ? OptionalLong.of(cache.results.stampAt(age.getAsLong())) : age;
             return (results, key, value) ->
                     cache.tolerating(change(results, key, value, since), RuntimeException.class);
@@ -84,7 +87,7 @@ record Writes(
         }
         // The stamp of another cluster proves nothing.
         long stamp = miss.cache().entries.getCacheManager().equals(cache.entries.getCacheManager()) ? miss.stamp() : 0;
-        return (results, key, value) -> results.fill(key, call.toStore(cache, value), stamp);
+        return (results, key, value) -> results.fill(key, Objects.requireNonNull(call.misses()).toStore(cache, value), stamp);
     }
 
     private Store direct(OptionalLong missStamp, boolean delayed) {
@@ -141,7 +144,7 @@ record Writes(
                 ? Stages.await(cache.awaited(stage, atOnce))
                 : call.awaitWrite(cache.awaited(stage, atOnce), continuations, failed);
         var transaction =
-                write.isLoad() ? null : call == null ? DatabaseWork.transaction() : call.transactionOfChange();
+                write.isLoad() ? null : call == null ? DatabaseWork.transaction() : Objects.requireNonNullElseGet(call.transaction(), call::ownChanges);
         if (transaction == null) {
             boolean found = awaitNow.test(write.start().apply(cache.in(call)));
             if (!write.isLoad()) {
@@ -156,7 +159,7 @@ record Writes(
         transaction.write(cannotWait, () -> start(write, transaction), stage -> {
             if (!found.isDone()) {
                 found.complete(awaitNow.test(stage));
-            } else if (call == null || !call.isReplaying()) {
+            } else if (call == null || !call.run().isReplaying()) {
                 await(stage, failed);
             }
         });

@@ -5,35 +5,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Announces the evictions that follow a commit within the body of their method. That is the usual order if a method has {@code
- * Transactional} and {@code CacheEvict}. Without it, an instance that dies after its commit would leave the old value.
- */
-final class Forecast {
+/** Tells the running calls of a thread that a transaction within their bodies is about to commit. */
+final class CommitListeners {
     /** The transaction holds its locks meanwhile. After this time, it commits without the announcement. */
     private static final long WAIT_MILLIS_MAX = 1_000;
 
-    private static final ThreadLocal<@Nullable Forecast> INNERMOST = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable CommitListeners> INNERMOST = new ThreadLocal<>();
 
     private final Consumer<@Nullable String> beforeCommit;
-    private final @Nullable Forecast outer = INNERMOST.get();
+    private final @Nullable CommitListeners outer = INNERMOST.get();
 
-    interface Body {
-        @Nullable Object run() throws Throwable;
-    }
+    
 
-    private Forecast(Consumer<@Nullable String> beforeCommit) {
+    private CommitListeners(Consumer<@Nullable String> beforeCommit) {
         this.beforeCommit = beforeCommit;
     }
 
     /** @param beforeCommit gets the name of each transaction that is about to commit within the body */
-    static @Nullable Object during(Consumer<@Nullable String> beforeCommit, Body body) throws Throwable {
-        var forecast = new Forecast(beforeCommit);
-        INNERMOST.set(forecast);
+    static @Nullable Object during(Consumer<@Nullable String> beforeCommit, LoadingThreads.Step<Object, Throwable> body) throws Throwable {
+        var listeners = new CommitListeners(beforeCommit);
+        INNERMOST.set(listeners);
         try {
             return body.run();
         } finally {
-            INNERMOST.set(forecast.outer);
+            INNERMOST.set(listeners.outer);
         }
     }
 

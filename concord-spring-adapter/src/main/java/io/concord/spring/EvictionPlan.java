@@ -28,9 +28,9 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
  * @param expression null for the default key
  * @param isConditional whether the values may stay: the eviction has a condition, or a put may have an equal value
  */
-record ForeseenChange(
+record EvictionPlan(
         Set<String> caches, Keys keys, @Nullable Expression expression, boolean isConditional) {
-    static final ForeseenChange UNKNOWN = new ForeseenChange(Set.of(), Keys.UNKNOWN, null, true);
+    static final EvictionPlan UNKNOWN = new EvictionPlan(Set.of(), Keys.UNKNOWN, null, true);
 
     /** The result, a bean, a type, an assignment, or the call of a method that is no getter. */
     private static final Pattern UNFORESEEABLE = Pattern.compile(
@@ -53,7 +53,7 @@ record ForeseenChange(
             @Nullable Object target) {}
 
     /** @param mayHaveDecorator a decorator or a resolver of the application can change the keys and the names */
-    static List<ForeseenChange> of(
+    static List<EvictionPlan> of(
             Collection<CacheOperation> operations, CacheAspectSupport spring, boolean mayHaveDecorator) {
         return operations.stream()
                 .filter(each -> each instanceof CachePutOperation
@@ -62,21 +62,21 @@ record ForeseenChange(
                 .toList();
     }
 
-    private static ForeseenChange of(CacheOperation operation, CacheAspectSupport spring) {
+    private static EvictionPlan of(CacheOperation operation, CacheAspectSupport spring) {
         var names = operation.getCacheNames();
         boolean isConditional = !operation.getCondition().isEmpty() || operation instanceof CachePutOperation;
         if (operation instanceof CacheEvictOperation evict && evict.isCacheWide()) {
-            return new ForeseenChange(names, Keys.ALL, null, isConditional);
+            return new EvictionPlan(names, Keys.ALL, null, isConditional);
         }
         var key = operation.getKey();
         boolean isKnown = key.isBlank()
                 ? operation.getKeyGenerator().isEmpty()
                         && spring.getKeyGenerator().getClass() == SimpleKeyGenerator.class
                 : !UNFORESEEABLE.matcher(key).find();
-        var unknown = new ForeseenChange(names, Keys.UNKNOWN, null, true);
+        var unknown = new EvictionPlan(names, Keys.UNKNOWN, null, true);
         try {
             return isKnown
-                    ? new ForeseenChange(
+                    ? new EvictionPlan(
                             names, Keys.ONE, key.isBlank() ? null : PARSER.parseExpression(key), isConditional)
                     : unknown;
         } catch (ParseException reportedBySpringLater) {

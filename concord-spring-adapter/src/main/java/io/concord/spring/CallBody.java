@@ -1,0 +1,58 @@
+package io.concord.spring;
+
+import io.concord.jcache.api.DataAge;
+import io.concord.jcache.api.Outage;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ObjectUtils;
+
+/** The run of a method's body in one call, and the way of its result into the caches. */
+final class CallBody {
+    final CallSnapshots snapshots;
+
+    private OptionalLong beganNanos = OptionalLong.empty();
+    private boolean hasReturned;
+    private @Nullable Object returned;
+    private boolean isReplaying;
+    private @Nullable DelayedPuts delayed;
+
+    CallBody(@Nullable Object[] arguments) { this.snapshots = new CallSnapshots(arguments); }
+
+    /** Notes the time from which a change of the key by others keeps this call's put from being stored. */
+    void beginChange() { beganNanos = OptionalLong.of(System.nanoTime()); }
+
+    /** Returns the {@link System#nanoTime} from which the value of a put dates; empty before the body. */
+    OptionalLong ageOfPut(OptionalLong oldestData) { return beganNanos.isEmpty() ? beganNanos : DataAge.older(beganNanos.getAsLong(), oldestData); }
+
+    void returned(@Nullable Object result) { returned = result; hasReturned = true; }
+
+    boolean hasReturned() { return hasReturned; }
+
+    @Nullable Object result() { return returned; }
+
+    /** Returns the result as Spring stores it. */
+    @Nullable Object value() { return ObjectUtils.unwrapOptional(returned); }
+
+    /** Spring skips the remaining changes after a failure. So in an outage its interceptor runs again, without the body and without waiting. */
+    void replayAfter(Throwable failure, LoadingThreads.Step<Object, Throwable> interceptor) {
+        if (!hasReturned || !Outage.isTemporary(failure)) { return; }
+        isReplaying = true;
+        try { interceptor.run(); } catch (Throwable e) { if (e != failure) { failure.addSuppressed(e); } }
+    }
+
+    boolean isReplaying() { return isReplaying; }
+
+    /** Marks the beginning of the puts, which a decorator may delay until the caller's commit. */
+    void beforePuts(@Nullable Object value) { delayed = DelayedPuts.begin(value); }
+
+    /** Marks their end, unless all have reached their caches. See {@link DelayedPuts#end}. */
+    void afterPuts(@Nullable MethodCache storing, Supplier<Runnable> call) {
+        var begun = delayed;
+        delayed = null;
+        if (begun != null) {
+            if (storing != null && begun.value != null) { snapshots.ofResult(storing.results, begun.value); }
+            begun.end(call);
+        }
+    }
+}
