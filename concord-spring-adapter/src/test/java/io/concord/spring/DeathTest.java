@@ -46,7 +46,7 @@ class DeathTest {
     @EnableTransactionManagement(order = 2)
     static class Advice {}
 
-    /** Each way to change has a cache of its own, so that no will covers another one. */
+    /** Each way to change has a cache of its own, so that no eviction on crash covers another one. */
     static class Shop {
         @Cacheable(cacheNames = "known", key = "#p0")
         public int known(int id, int stored) {

@@ -3,7 +3,7 @@ package io.concord.cache;
 import io.concord.cache.store.Stages;
 import io.concord.cache.store.Relay;
 import io.concord.cache.store.Relay.Announcement;
-import io.concord.cache.store.Relay.Expected;
+import io.concord.cache.store.Relay.PlannedEviction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,14 +14,14 @@ import java.util.function.BiFunction;
 /** The open announcements of one call or transaction, by their relays. Thread-safe. */
 final class Announcements {
     private final Map<Relay, List<Announcement>> open = new LinkedHashMap<>();
-    private final BiFunction<Relay, List<Expected>, Announcement> beforeCommit;
+    private final BiFunction<Relay, List<PlannedEviction>, Announcement> beforeCommit;
     private boolean isOver;
 
     Announcements() {
         this(Relay::announce);
     }
 
-    Announcements(BiFunction<Relay, List<Expected>, Announcement> beforeCommit) {
+    Announcements(BiFunction<Relay, List<PlannedEviction>, Announcement> beforeCommit) {
         this.beforeCommit = beforeCommit;
     }
 
@@ -30,7 +30,7 @@ final class Announcements {
         return new Announcements(beforeCommit);
     }
 
-    CompletionStage<?> addBeforeCommit(List<Expected> changes) {
+    CompletionStage<?> addBeforeCommit(List<PlannedEviction> changes) {
         return add(changes, beforeCommit);
     }
 
@@ -39,12 +39,12 @@ final class Announcements {
     }
 
     /**
-     * Announces the changes of direct caches, and ignores the others. Completes when all have arrived.
+     * Announces the changes of relayed caches, and ignores the others. Completes when all have arrived.
      *
      * @param how such as {@link Relay#announce}
      */
-    CompletionStage<?> add(List<Expected> changes, BiFunction<Relay, List<Expected>, Announcement> how) {
-        var byRelay = new LinkedHashMap<Relay, List<Expected>>();
+    CompletionStage<?> add(List<PlannedEviction> changes, BiFunction<Relay, List<PlannedEviction>, Announcement> how) {
+        var byRelay = new LinkedHashMap<Relay, List<PlannedEviction>>();
         for (var change : changes) {
             var relay = change.store().relay();
             if (relay != null) {

@@ -27,7 +27,7 @@ final class Batches {
     private Batches() {}
 
     /**
-     * @param needsLog whether it cannot be a notice, even in a direct cache
+     * @param needsLog whether it cannot be a notice, even in a relayed cache
      * @param request must start its write on the calling thread
      */
     record Eviction(ResultStore store, Scope scope, boolean needsLog, Supplier<CompletionStage<?>> request) {
@@ -53,21 +53,21 @@ final class Batches {
         }
         return Stages.all(evictions, eviction -> eviction.store().whenRouted()).thenCompose(routed -> {
             var logged = new ArrayList<Eviction>();
-            var noticed = new LinkedHashMap<Relay, List<Eviction>>();
+            var relayed = new LinkedHashMap<Relay, List<Eviction>>();
             for (var eviction : evictions) {
                 var relay = eviction.relay();
-                (relay == null ? logged : noticed.computeIfAbsent(relay, first -> new ArrayList<>())).add(eviction);
+                (relay == null ? logged : relayed.computeIfAbsent(relay, first -> new ArrayList<>())).add(eviction);
             }
-            if (logged.isEmpty() || noticed.isEmpty()) {
-                return logged.isEmpty() ? asNotices(noticed, open) : throughLog(logged);
+            if (logged.isEmpty() || relayed.isEmpty()) {
+                return logged.isEmpty() ? asNotices(relayed, open) : throughLog(logged);
             }
-            var expected = noticed.values().stream()
+            var planned = relayed.values().stream()
                     .flatMap(List::stream)
-                    .map(eviction -> new Relay.Expected(eviction.store(), eviction.scope(), true))
+                    .map(eviction -> new Relay.PlannedEviction(eviction.store(), eviction.scope(), true))
                     .toList();
-            return open.add(expected, Relay::block)
+            return open.add(planned, Relay::block)
                     .thenCompose(confirmed -> throughLog(logged))
-                    .thenCompose(whole -> asNotices(noticed, open).thenApply(own -> whole && own));
+                    .thenCompose(whole -> asNotices(relayed, open).thenApply(own -> whole && own));
         });
     }
 

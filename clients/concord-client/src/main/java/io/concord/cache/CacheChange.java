@@ -78,7 +78,7 @@ public final class CacheChange {
         return change;
     }
 
-    /** Like {@link #noting}, for a note that goes through the log even if its cache is direct. */
+    /** Like {@link #noting}, for a note that goes through the log even if its cache is relayed. */
     public static CacheChange marking(ResultState cache, Scope entry, Supplier<CompletionStage<?>> write) {
         var change = noting(cache, entry, write);
         change.needsLog = true;
@@ -121,14 +121,14 @@ public final class CacheChange {
     }
 
     /** Returns whether the change can be announced now. */
-    boolean isDirect() {
+    boolean isRelayed() {
         return !needsLog && !(scope instanceof Scope.Tagged) && cache.store.relay() != null;
     }
 
     /** Takes the place of the first eviction. */
-    synchronized Relay.Expected announced() {
+    synchronized Relay.PlannedEviction announced() {
         stamp = stamp == Put.ANY_TIME ? cache.store.stamp() : stamp;
-        return new Relay.Expected(cache.store, scope, isCertain());
+        return new Relay.PlannedEviction(cache.store, scope, isCertain());
     }
 
     /** Returns whether the other instances will lose their values, so that the announcement can take them now. */

@@ -7,7 +7,7 @@ import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.store.ResultStore.Held;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,7 +48,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
     private volatile Announcements announcements;
 
     /** The changes that the next announcement includes, although the set does not have them yet. */
-    private final Set<Delivery.Expectation> expected = new LinkedHashSet<>();
+    private final Set<Delivery.Planned> planned = new LinkedHashSet<>();
 
     private CompletionStage<?> awaitedAnnouncement = Stages.DONE;
     private boolean hasAnnounced;
@@ -57,7 +57,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
 
     private record Target(ResultState cache, Scope scope) {}
 
-    /** @param identity see {@link Slot#identity} */
+    /** @param identity see {@link EntrySlot#identity} */
     private record Loaded(ResultState cache, Object identity) {}
 
     /** A value that only this transaction may use, until its key changes after the stamp. */
@@ -96,7 +96,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
     }
 
     /** Looks into the transaction, and into the one around it. */
-    static Own ownState(@Nullable CacheTransaction transaction, ResultState cache, Slot slot) {
+    static Own ownState(@Nullable CacheTransaction transaction, ResultState cache, EntrySlot slot) {
         Load load = null;
         Own changed = Own.NOTHING;
         for (var each = transaction; each != null; each = each.outer()) {
@@ -123,7 +123,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
         return change == null ? 0 : change.stampAfter;
     }
 
-    private synchronized Own ownState(ResultState cache, Slot slot) {
+    private synchronized Own ownState(ResultState cache, EntrySlot slot) {
         if (!hasPrivateState) {
             return Own.NOTHING;
         }
@@ -196,7 +196,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
     }
 
     /** Forgets the change and the load of an entry that was overwritten since. Returns whether the set still clears its cache. */
-    synchronized boolean withdraw(ResultState cache, Slot slot) {
+    synchronized boolean withdraw(ResultState cache, EntrySlot slot) {
         var target = new Target(cache, slot.scope());
         remove(target);
         filled.remove(target);
@@ -206,7 +206,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
     }
 
     /** Keeps a loaded value for this transaction only. Returns an action that drops the value. */
-    synchronized Runnable keepPrivately(ResultState cache, Slot slot, Load load) {
+    synchronized Runnable keepPrivately(ResultState cache, EntrySlot slot, Load load) {
         if (privateLoads.size() >= PRIVATE_LOADS_MAX) {
             privateLoads.clear();
         }
@@ -257,11 +257,11 @@ public final class ChangeSet implements CacheTransaction.Changes {
         }
     }
 
-    synchronized void expect(Delivery.Expectation change) {
-        expected.add(
-                expected.size() < Batches.EVICTIONS_MAX
+    synchronized void plan(Delivery.Planned change) {
+        planned.add(
+                planned.size() < Batches.EVICTIONS_MAX
                         ? change
-                        : new Delivery.Expectation(change.cache(), Scope.ALL, false));
+                        : new Delivery.Planned(change.cache(), Scope.ALL, false));
     }
 
     /** The changes that have acted at once are announced, too: a load can have stored their old values again. */
@@ -272,9 +272,9 @@ public final class ChangeSet implements CacheTransaction.Changes {
             shrink();
             unsent = changes.values().stream().filter(change -> !change.isSent).toList();
             changes.values().stream()
-                    .filter(change -> change.isSent && change.isDirect() && !change.cache.policy.isOffline())
+                    .filter(change -> change.isSent && change.isRelayed() && !change.cache.policy.isOffline())
                     .forEach(change ->
-                            expected.add(new Delivery.Expectation(change.cache, change.scope, change.isCertain())));
+                            planned.add(new Delivery.Planned(change.cache, change.scope, change.isCertain())));
         }
         sendFirst(unsent);
     }
@@ -285,10 +285,10 @@ public final class ChangeSet implements CacheTransaction.Changes {
     }
 
     private CompletionStage<?> sendFirst(List<CacheChange> unsent) {
-        List<Delivery.Expectation> due;
+        List<Delivery.Planned> due;
         synchronized (this) {
-            due = List.copyOf(expected);
-            expected.clear();
+            due = List.copyOf(planned);
+            planned.clear();
             if (due.isEmpty() && unsent.isEmpty()) {
                 return awaitedAnnouncement;
             }
@@ -360,7 +360,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
             announcements = ended.next();
             awaitedAnnouncement = Stages.DONE;
             hasAnnounced = false;
-            expected.clear();
+            planned.clear();
         }
         var unawaited = due.stream()
                 .filter(change -> !change.isAwaited || change.isSent)
@@ -374,7 +374,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
     private void shrink() {
         if (changes.size() <= Batches.EVICTIONS_MAX
                 || (changes.size() <= Relay.KEYS_MAX
-                        && changes.values().stream().allMatch(CacheChange::isDirect))) {
+                        && changes.values().stream().allMatch(CacheChange::isRelayed))) {
             return;
         }
         var byCache = changes.values().stream()

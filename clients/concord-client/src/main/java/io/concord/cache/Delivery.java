@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The way of some changes to the cluster: one batch of evictions, and then the values of the puts. Before a commit, the changes of
- * direct caches are only announced.
+ * relayed caches are only announced.
  */
 final class Delivery {
     private final List<CacheChange> changes;
@@ -45,27 +45,27 @@ final class Delivery {
     /**
      * Sends the changes that precede a commit. No value is stored then, and a split harms only a note.
      *
-     * @param expected further changes that follow the commit
+     * @param planned further changes that follow the commit
      * @return completes when the commit may begin; never fails
      */
-    static CompletionStage<?> first(List<CacheChange> changes, List<Expectation> expected, Announcements announcements) {
+    static CompletionStage<?> first(List<CacheChange> changes, List<Planned> planned, Announcements announcements) {
         var delivery = new Delivery(changes, false, announcements);
-        if (areDirect(changes, expected)) {
-            return delivery.announceOnly(expected);
+        if (areRelayed(changes, planned)) {
+            return delivery.announceOnly(planned);
         }
         var free = delivery.whenFree();
         var done = new CompletableFuture<Boolean>();
-        delivery.start(() -> delivery.announce(expected, free).whenComplete((sent, failure) -> done.complete(true)));
+        delivery.start(() -> delivery.announce(planned, free).whenComplete((sent, failure) -> done.complete(true)));
         return done;
     }
 
-    private static boolean areDirect(List<CacheChange> changes, List<Expectation> expected) {
+    private static boolean areRelayed(List<CacheChange> changes, List<Planned> planned) {
         for (var change : changes) {
-            if (!change.isDirect() || !change.cache.isRouted()) {
+            if (!change.isRelayed() || !change.cache.isRouted()) {
                 return false;
             }
         }
-        for (var one : expected) {
+        for (var one : planned) {
             if (!one.cache().isRouted()) {
                 return false;
             }
@@ -74,12 +74,12 @@ final class Delivery {
     }
 
     /** An announcement writes nothing, so no read waits for it. The transaction's end evicts, even after a failure. */
-    private CompletionStage<?> announceOnly(List<Expectation> expected) {
+    private CompletionStage<?> announceOnly(List<Planned> planned) {
         for (var change : changes) {
             change.isSent = true;
             change.cache.forget(change.scope);
         }
-        return sendAnnouncements(expected).handle((arrived, failure) -> {
+        return sendAnnouncements(planned).handle((arrived, failure) -> {
             for (var change : changes) {
                 change.stampAfter = change.cache.store.stamp();
                 Stages.complete(change.first, false, failure);
@@ -88,22 +88,22 @@ final class Delivery {
         });
     }
 
-    private CompletionStage<?> sendAnnouncements(List<Expectation> expected) {
-        var all = new ArrayList<Relay.Expected>();
+    private CompletionStage<?> sendAnnouncements(List<Planned> planned) {
+        var all = new ArrayList<Relay.PlannedEviction>();
         for (var change : changes) {
-            if (change.isDirect()) {
+            if (change.isRelayed()) {
                 announced.add(change);
                 all.add(change.announced());
             }
         }
-        for (var one : expected) {
-            all.add(new Relay.Expected(one.cache().store, one.scope(), one.isCertain()));
+        for (var one : planned) {
+            all.add(new Relay.PlannedEviction(one.cache().store, one.scope(), one.isCertain()));
         }
         return announcements.addBeforeCommit(all);
     }
 
-    /** A change that follows a commit, see {@link Relay.Expected}. */
-    record Expectation(ResultState cache, Scope scope, boolean isCertain) {}
+    /** A change that follows a commit, see {@link Relay.PlannedEviction}. */
+    record Planned(ResultState cache, Scope scope, boolean isCertain) {}
 
     /** A batch does not keep the connection's order for each entry. Call this before the changes count as under way. */
     private CompletionStage<?> whenFree() {
@@ -112,12 +112,12 @@ final class Delivery {
                 : Stages.all(changes, change -> change.cache.whenFree(change.scope, change.isOrdered()));
     }
 
-    private CompletionStage<Boolean> announce(List<Expectation> expected, CompletionStage<?> free) {
+    private CompletionStage<Boolean> announce(List<Planned> planned, CompletionStage<?> free) {
         var routed = CompletableFuture.allOf(
                 Stages.all(changes, change -> change.cache.store.whenRouted()),
-                Stages.all(expected, one -> one.cache().store.whenRouted()));
+                Stages.all(planned, one -> one.cache().store.whenRouted()));
         return routed.thenCompose(known -> {
-            var sent = sendAnnouncements(expected);
+            var sent = sendAnnouncements(planned);
             return announced.size() == changes.size()
                     ? sent.thenApply(done -> true)
                     : free.thenCompose(ready -> evict(1)).thenCombine(sent, (evicted, done) -> true);

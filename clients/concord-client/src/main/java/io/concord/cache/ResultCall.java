@@ -14,7 +14,7 @@ import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.LoadOwner;
 import io.concord.cache.store.ResultStore.Put;
 import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,11 +44,11 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         return ChangeSet.anyHasPrivateState() ? call.transaction() : null;
     }
 
-    ChangeSet.Own ownState(Slot slot) {
+    ChangeSet.Own ownState(EntrySlot slot) {
         return ChangeSet.ownState(transactionOfRead(call), cache, slot);
     }
 
-    public CompletionStage<ReadResult> read(Slot slot) {
+    public CompletionStage<ReadResult> read(EntrySlot slot) {
         long since = System.nanoTime();
         var own = ownState(slot);
         return readOwn(own, slot)
@@ -59,7 +59,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Completes with null if the transaction has no valid value of its own. */
-    CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, Slot slot) {
+    CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, EntrySlot slot) {
         var load = own.load();
         if (own.isChanged() && own.put() == null && load == null) {
             // The answer brings the stamp that the private load needs.
@@ -87,13 +87,13 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Completes when the caller may continue, which can be before the value is stored. */
-    public CompletionStage<FillResult> fill(Slot slot, Object value, long stamp) {
+    public CompletionStage<FillResult> fill(EntrySlot slot, Object value, long stamp) {
         var fill = awaitedFill(slot, value, stamp);
         return cache.detach(fill, stamp) ? CompletableFuture.completedFuture(FillResult.NOTHING) : fill;
     }
 
     /** The value of a key that has changed during the transaction is stored only for that transaction. */
-    CompletionStage<FillResult> awaitedFill(Slot slot, Object value, long missStamp) {
+    CompletionStage<FillResult> awaitedFill(EntrySlot slot, Object value, long missStamp) {
         var transaction = call.transaction();
         if ((cache.policy.isOffline() && !cache.store.servesStale())
                 || call.isRollbackOnly()
@@ -122,7 +122,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** A rollback on another thread invalidates no local load that is under way. */
-    private FillResult droppedIfFailed(@Nullable CacheTransaction transaction, Slot slot, FillResult filled) {
+    private FillResult droppedIfFailed(@Nullable CacheTransaction transaction, EntrySlot slot, FillResult filled) {
         if (filled.stored() && hasFailed(transaction)) {
             cache.store.dropLocally(slot.scope());
         }
@@ -134,7 +134,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Uses the outermost transaction, which has the snapshot. Returns an action that drops the value. */
-    private Runnable keepPrivately(CacheTransaction transaction, Slot slot, ChangeSet.Load load) {
+    private Runnable keepPrivately(CacheTransaction transaction, EntrySlot slot, ChangeSet.Load load) {
         var outer = transaction.outer();
         var owner = outer != null && outer.defers() ? outer : transaction;
         return owner.defers() ? ChangeSet.of(owner).keepPrivately(cache, slot, load) : () -> {};
@@ -147,7 +147,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Removes only an existing entry: otherwise the late loads of a popular key would invalidate each other for ever. */
-    public CompletionStage<?> fillOrEvict(Slot slot, Object value, long missStamp) {
+    public CompletionStage<?> fillOrEvict(EntrySlot slot, Object value, long missStamp) {
         var transaction = call.transaction();
         long stamp = aged(missStamp);
         // Before the commit, other instances would load the old row again.
@@ -164,7 +164,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Outside of a transaction, the put replaces whatever the entry has. Within one, the key must not change before the commit. */
-    public CompletionStage<?> put(Slot slot, Object value, Set<String> tags) {
+    public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags) {
         var transaction = transactionOfChange();
         return transaction == null
                 ? cache.change(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)))
@@ -172,7 +172,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Stores the value unless its key has changed after the stamp, and otherwise evicts the key. */
-    public CompletionStage<?> put(Slot slot, Object value, Set<String> tags, long stamp) {
+    public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags, long stamp) {
         var transaction = transactionOfChange();
         if (putsAtOnce()) {
             return cache.change(slot.scope(), () -> {
@@ -211,7 +211,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Keeps the end of a transaction from removing a value that is stored now, because of an earlier load, eviction or clear. */
-    private void keepAfterEnd(@Nullable CacheTransaction transaction, Slot slot, Object value, Set<String> tags) {
+    private void keepAfterEnd(@Nullable CacheTransaction transaction, EntrySlot slot, Object value, Set<String> tags) {
         if (transaction == null) {
             return;
         }
@@ -235,7 +235,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Other instances can have loaded the old row before the commit. Uses the present value, which may be that of a later put. */
-    private CompletionStage<?> putAgain(Slot slot, Set<String> tags) {
+    private CompletionStage<?> putAgain(EntrySlot slot, Set<String> tags) {
         return cache.read(slot, slot::read)
                 .thenCompose(read -> cache.change(slot.scope(), () -> {
                     var present = read.value();
@@ -244,14 +244,14 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
                 }));
     }
 
-    private Set<String> allTags(Slot slot, Object value, Set<String> tags) {
+    private Set<String> allTags(EntrySlot slot, Object value, Set<String> tags) {
         var all = new LinkedHashSet<>(cache.policy.tags(slot.key(), value));
         all.addAll(tags);
         return all;
     }
 
     /** Runs a conditional write of the entry, once this instance's earlier changes are settled. A waiting change is sent first. */
-    public CompletionStage<FillResult> create(Slot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
+    public CompletionStage<FillResult> create(EntrySlot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
         var scope = slot.scope();
         var transaction = call.transaction();
         var own = ownState(slot);
@@ -282,7 +282,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
                         : CompletableFuture.completedFuture(filled));
     }
 
-    public CompletionStage<Boolean> evict(Slot slot) {
+    public CompletionStage<Boolean> evict(EntrySlot slot) {
         boolean hasOwnPut = ownState(slot).put() != null;
         var evicted = submit(CacheChange.evicting(cache, slot.scope(), slot::remove), slot.isExact());
         return hasOwnPut ? evicted.thenApply(found -> true) : evicted;
@@ -294,10 +294,10 @@ return submit(CacheChange.evicting(cache, new Scope.One(name), removal), true);
     }
 
     /** See {@link io.concord.jcache.api.CachedResults#expectChange}. */
-    public void expect(Scope scope, boolean isCertain) {
+    public void plan(Scope scope, boolean isCertain) {
         var transaction = call.transaction();
         if (transaction != null && !transaction.open().hasEnded() && !cache.policy.isOffline()) {
-            ChangeSet.of(transaction).expect(new Delivery.Expectation(cache, scope, isCertain));
+            ChangeSet.of(transaction).plan(new Delivery.Planned(cache, scope, isCertain));
         }
     }
 

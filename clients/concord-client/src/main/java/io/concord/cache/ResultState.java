@@ -10,7 +10,7 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.LoadOwner;
 import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +81,7 @@ public ResultPolicy policy() {
     
 
     /** Does not count the read. */
-    CompletionStage<ReadResult> read(Slot slot, Supplier<CompletionStage<ReadResult>> read) {
+    CompletionStage<ReadResult> read(EntrySlot slot, Supplier<CompletionStage<ReadResult>> read) {
         if (policy.isOffline()) {
             store.skipped();
             return CompletableFuture.completedFuture(offline(slot));
@@ -106,7 +106,7 @@ public ResultPolicy policy() {
                 : CompletableFuture.completedFuture(result);
     }
 
-    private ReadResult offline(Slot slot) {
+    private ReadResult offline(EntrySlot slot) {
         return new ReadResult(store.servesStale() ? slot.stale() : null, LoadOwner.OFFLINE);
     }
 

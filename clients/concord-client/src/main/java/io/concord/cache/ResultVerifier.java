@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import java.util.function.Function;
 import io.concord.jcache.api.CachedResults;
 import io.concord.core.protocol.client.CacheCounts.Count;
@@ -33,7 +33,7 @@ final class ResultVerifier implements HitVerifier {
     private static final int SUSPECTS_MAX = 1_000;
     private static final int PATHS_MAX = 3;
 
-    private final CachedResults results; private final ResultParts parts; private final Function<Object, Slot> slots;
+    private final CachedResults results; private final ResultParts parts; private final Function<Object, EntrySlot> slots;
     private final String cache;
     private final boolean isPrivate;
     private final LongSupplier clock;
@@ -48,7 +48,7 @@ final class ResultVerifier implements HitVerifier {
     private record Suspect(Run run, long nanoTime) {}
 
     /** @param results a view that belongs to no transaction */
-ResultVerifier(CachedResults results, Function<Object, Slot> slots, boolean isPrivate) { this.results = results; this.parts = ResultParts.of(results); this.slots = slots; this.cache = parts.cluster().name();
+ResultVerifier(CachedResults results, Function<Object, EntrySlot> slots, boolean isPrivate) { this.results = results; this.parts = ResultParts.of(results); this.slots = slots; this.cache = parts.cluster().name();
         this.isPrivate = isPrivate;
         this.clock = parts.cluster().background().wiring().store().connection()::nanoTime;
     }

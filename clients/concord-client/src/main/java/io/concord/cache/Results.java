@@ -21,7 +21,7 @@ import io.concord.cache.operation.NearReads;
 import io.concord.cache.operation.ClusterEntries;
 import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.Scope;
 import java.util.Collection;
 import java.util.List;
@@ -172,7 +172,7 @@ private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
     }
 
     /** Returns null if the key cannot be stored and that counts as a miss. */
-    private @Nullable Slot readable(ValueStore values, Object key, Caller caller) { try { return values.slotToRead(key, caller, call);
+    private @Nullable EntrySlot readable(ValueStore values, Object key, Caller caller) { try { return values.slotToRead(key, caller, call);
         } catch (UnsupportedKeyException e) {
             entries().count(false, System.nanoTime());
             entries().notRead(e);
@@ -183,7 +183,7 @@ private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
         }
     }
 
-    private <T> CompletionStage<T> write(Object key, Function<Slot, CompletionStage<T>> write) {
+    private <T> CompletionStage<T> write(Object key, Function<EntrySlot, CompletionStage<T>> write) {
         try {
             return write.apply(values().slot(key, steps(), call));
         } catch (UnsupportedKeyException e) {
@@ -192,7 +192,7 @@ private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
     }
 
     /** If the key is not cached here, removes the entries that other clients may have for it, and then fails. */
-    private <T> CompletionStage<T> change(Object key, @Nullable Object value, Function<Slot, CompletionStage<T>> change) { var values = values(); try { var slot = hasDirectPuts && value != null ? values.slotToPut(key, value, steps(), call) : values.slot(key, steps(), call); var aliases = values.aliases(slot);
+    private <T> CompletionStage<T> change(Object key, @Nullable Object value, Function<EntrySlot, CompletionStage<T>> change) { var values = values(); try { var slot = hasDirectPuts && value != null ? values.slotToPut(key, value, steps(), call) : values.slot(key, steps(), call); var aliases = values.aliases(slot);
             return aliases.isEmpty()
                     ? change.apply(slot)
                     : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
@@ -213,10 +213,10 @@ private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
 public void expectChange(@Nullable Object key, boolean isCertain) {
  var values = values();
  if (!isLocal()) { return; }
- if (key == null) { rules().expect(Scope.ALL, isCertain); } else {
+ if (key == null) { rules().plan(Scope.ALL, isCertain); } else {
   var slot = values.slot(key, steps(), call);
-  rules().expect(slot.scope(), isCertain);
-  values.aliases(slot).forEach(alias -> rules().expect(new Scope.One(alias), isCertain));
+  rules().plan(slot.scope(), isCertain);
+  values.aliases(slot).forEach(alias -> rules().plan(new Scope.One(alias), isCertain));
  }
 }
 

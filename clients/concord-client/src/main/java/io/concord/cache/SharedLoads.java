@@ -6,7 +6,7 @@ import io.concord.cache.store.ResultStore;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.cache.store.ResultStore.LoadOwner;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +78,7 @@ public final class SharedLoads {
 
     /** Call this on the caller's thread. A key that its transaction has changed shares no load. */
     public CompletionStage<Object> readOrLoad(
-            CallContext context, Slot slot, Supplier<CompletionStage<Object>> loader) {
+            CallContext context, EntrySlot slot, Supplier<CompletionStage<Object>> loader) {
         long since = System.nanoTime();
         var origin = new ResultCall(state, new CallContext.Fixed(context, context.transaction()));
         var own = origin.ownState(slot);
@@ -117,7 +117,7 @@ public final class SharedLoads {
 
     /** One call of a cached method. Its steps run one after the other. */
     private final class Call {
-        private final Slot slot;
+        private final EntrySlot slot;
         private final Supplier<CompletionStage<Object>> loader;
         private final ResultCall origin;
         private final long id = ThreadLocalRandom.current().nextLong();
@@ -129,7 +129,7 @@ public final class SharedLoads {
         private boolean loaded;
         private boolean detached;
 
-        Call(Slot slot, Supplier<CompletionStage<Object>> loader, ResultCall origin) {
+        Call(EntrySlot slot, Supplier<CompletionStage<Object>> loader, ResultCall origin) {
             this.origin = origin;
             this.slot = slot;
             this.loader = loader;

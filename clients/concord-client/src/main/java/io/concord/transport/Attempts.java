@@ -121,10 +121,10 @@ final class Attempts {
     /** Answers can overtake each other. Only the opening of a cache lowers the stamp: a new cluster of an earlier release names no id. */
     private void learnStamp(BatchResponse response, Generation generation) {
         long raw = response.stamp();
-        // News prove that all members know stamps, as an opening does.
+        // PollResponse prove that all members know stamps, as an opening does.
         if (raw == 0
                 && response.replies().size() == 1
-                && response.replies().get(0).outcome() instanceof BatchOutcome.News news) {
+                && response.replies().get(0).outcome() instanceof BatchOutcome.PollResponse news) {
             raw = news.position().stamp();
         }
         long answered = generation.clientStamp(raw);

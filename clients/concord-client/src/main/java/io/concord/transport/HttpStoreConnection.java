@@ -55,7 +55,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private final Liveness liveness;
     private final Dispatcher dispatcher;
     private final Requests requests;
-    private final LoanRequests loans;
+    private final UnbatchedRequests loans;
     private final LeaderSearch leaderSearch;
     private final List<URI> uris;
     private final ExpiryWatch tokens;
@@ -109,7 +109,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
                 exchange,
                 environment,
                 settings.transport().timeout().toNanos());
-        loans = new LoanRequests(dispatcher, tokens, exchange, environment);
+        loans = new UnbatchedRequests(dispatcher, tokens, exchange, environment);
         leaderSearch = new LeaderSearch(endpoints.all(), dispatcher, tokens, exchange, environment);
     }
 
@@ -183,12 +183,12 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     @Override
     public CompletionStage<Outcome> hold(Hold hold) {
         leaderSearch.onOperation();
-        return loans.send(PendingOperation.of(hold, requestIds.next()), LoanRequests.HOLD_NANOS);
+        return loans.send(PendingOperation.of(hold, requestIds.next()), UnbatchedRequests.HOLD_NANOS);
     }
 
     @Override
     public CompletionStage<Outcome> awaitRecalls(BatchOperation.AwaitRecalls await) {
-        return loans.send(PendingOperation.of(await), LoanRequests.TIMEOUT_NANOS);
+        return loans.send(PendingOperation.of(await), UnbatchedRequests.TIMEOUT_NANOS);
     }
 
     @Override
@@ -205,11 +205,11 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private CompletionStage<Outcome> besideBatches(BatchOperation.Read read) {
         var generation = http.cluster().current();
         return loans.send(
-                        PendingOperation.of(read), read.stale() ? LoanRequests.TIMEOUT_NANOS : LoanRequests.HOLD_NANOS)
+                        PendingOperation.of(read), read.stale() ? UnbatchedRequests.TIMEOUT_NANOS : UnbatchedRequests.HOLD_NANOS)
                 .whenComplete((outcome, failure) -> {
                     if (outcome instanceof BatchOutcome.Changed changed) {
                         dispatcher.raiseStamp(generation.clientStamp(changed.stamp()));
-                    } else if (outcome instanceof BatchOutcome.News news) {
+                    } else if (outcome instanceof BatchOutcome.PollResponse news) {
                         dispatcher.raiseStamp(
                                 generation.clientStamp(news.position().stamp()));
                     }

@@ -204,11 +204,11 @@ final class SimulatedCluster {
             return send(() -> invalidate(scope));
         }
 
-        Slot slot(int key) {
+        EntrySlot slot(int key) {
             return new ModelSlot(key);
         }
 
-        private final class ModelSlot implements Slot {
+        private final class ModelSlot implements EntrySlot {
             private final int key;
 
             ModelSlot(int key) {

@@ -135,13 +135,13 @@ class DispatcherTest {
 
     @Test
     void a_hold_leaves_a_silent_endpoint_but_batches_stay() {
-        var loans = new LoanRequests(dispatcher, new FakeTokens("t1"), exchange, environment);
+        var loans = new UnbatchedRequests(dispatcher, new FakeTokens("t1"), exchange, environment);
         var join = PendingOperation.of(new Hold(Hold.JOIN, "shop", 0, List.of(), false), ids.next());
         exchange.hold();
 
-        var first = loans.send(join, LoanRequests.HOLD_NANOS);
-        pass(Duration.ofNanos(LoanRequests.HOLD_NANOS));
-        loans.send(join, LoanRequests.HOLD_NANOS);
+        var first = loans.send(join, UnbatchedRequests.HOLD_NANOS);
+        pass(Duration.ofNanos(UnbatchedRequests.HOLD_NANOS));
+        loans.send(join, UnbatchedRequests.HOLD_NANOS);
 
         assertThat(first).isCompletedExceptionally();
         assertThat(exchange.asked()).containsExactly(H1, H2);

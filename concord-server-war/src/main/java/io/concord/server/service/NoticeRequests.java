@@ -49,7 +49,7 @@ record NoticeRequests(ReplicatedLog log, StoreService store, Relay relay) {
         }
         if (request instanceof BatchOperation.Notify notify) {
             List<Namespace> changed = notify.notices().stream()
-                    .flatMap(notice -> Stream.concat(notice.evicted().stream(), notice.will().stream()))
+                    .flatMap(notice -> Stream.concat(notice.evicted().stream(), notice.onCrash().stream()))
                     .map(Notice.Part::namespace)
                     .toList();
             permissions.addAll(OperationPermissions.toDelayWriters(changed));
@@ -62,7 +62,7 @@ record NoticeRequests(ReplicatedLog log, StoreService store, Relay relay) {
             var by = caller.name().isEmpty() ? caller.author().subject() : caller.name();
             notify.notices().stream()
                     .flatMap(notice -> notice.evicted().stream())
-                    .filter(part -> view.subscriptions().isDirect(part.namespace()))
+                    .filter(part -> view.subscriptions().isRelayed(part.namespace()))
                     .forEach(part -> store.cacheUse()
                             .removals()
                             .noticed(

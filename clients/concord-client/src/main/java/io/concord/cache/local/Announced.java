@@ -1,7 +1,7 @@
 package io.concord.cache.local;
 
 import io.concord.core.operation.Notice;
-import io.concord.cache.local.Outbox.Letter;
+import io.concord.cache.local.Outbox.PendingNotice;
 import io.concord.cache.store.Relay;
 import io.concord.transport.runtime.Timer;
 import java.util.LinkedHashSet;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Announced implements Relay.Announcement {
     private static final long OPEN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(Notice.OPEN_MILLIS_MAX);
 
-    /** A writer ends a forgotten announcement before the leader would execute its will. */
+    /** A writer ends a forgotten announcement before the leader would apply its evictions on crash. */
     private static final long OWN_EXPIRY_NANOS = OPEN_NANOS_MAX * 5 / 6;
 
     /** No instance stores these. */
@@ -24,7 +24,7 @@ final class Announced implements Relay.Announcement {
     /** Lets this instance store them again. */
     final Runnable unblock;
 
-    /** Those of the keys and of the will. */
+    /** The caches of the keys and of the evictions on crash. */
     final Set<LocalCache> caches;
 
     /** The subscriber's state in which this announcement replaces the notice after the commit; null if it never does. */
@@ -36,20 +36,20 @@ final class Announced implements Relay.Announcement {
     private volatile Runnable cancelExpiry = () -> {};
 
     // Guarded by this.
-    /** Completes as {@link Letter#confirmed} does, for the last letter. */
+    /** Completes as {@link PendingNotice#confirmed} does, for the last notice. */
     private CompletableFuture<Long> last = CompletableFuture.completedFuture(Outbox.REFUSED);
 
     private long sentNanos;
     private boolean hasEnded;
 
     /** @param awaits whether the leader answers only after the other instances have confirmed the announcement */
-    Announced(long number, NoticeKeys keys, NoticeKeys will, boolean awaits, Outbox outbox) {
+    Announced(long number, NoticeKeys keys, NoticeKeys onCrash, boolean awaits, Outbox outbox) {
         this.awaits = awaits;
         this.keys = keys;
         this.unblock = keys.block();
         this.caches = new LinkedHashSet<>(keys.caches());
-        caches.addAll(will.caches());
-        this.notice = new Notice(number, keys.parts(), will.parts());
+        caches.addAll(onCrash.caches());
+        this.notice = new Notice(number, keys.parts(), onCrash.parts());
         this.outbox = outbox;
     }
 
@@ -59,17 +59,17 @@ final class Announced implements Relay.Announcement {
 
     /** Sends the announcement, unless it has ended or is under way. */
     CompletableFuture<Long> begin(long nowNanos) {
-        var letter = new Letter(notice, caches, awaits);
+        var pending = new PendingNotice(notice, caches, awaits);
         synchronized (this) {
             if (hasEnded || !last.isDone()) {
                 return last;
             }
-            last = letter.confirmed;
+            last = pending.confirmed;
             sentNanos = nowNanos;
         }
-        outbox.admit(letter);
-        outbox.send(letter);
-        return letter.confirmed;
+        outbox.admit(pending);
+        outbox.send(pending);
+        return pending.confirmed;
     }
 
     /** Completes when the leader of a term, or a later one, has the announcement. */

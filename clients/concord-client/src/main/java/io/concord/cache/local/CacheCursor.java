@@ -10,7 +10,7 @@ final class CacheCursor {
         /** The cluster records none, until the cache is opened. */
         CLOSED,
         LOGGED,
-        DIRECT
+        RELAYED
     }
 
     volatile Mode mode = Mode.UNKNOWN;

@@ -123,7 +123,7 @@ final class CatchUp {
     private List<Waiter> settle(SubscriberState asking, List<Waiter> served, @Nullable Throwable failure) {
         lastFailure = failure instanceof RefusedException ? null : failure;
         if (failure != null && NamespaceOpening.isTooOld(failure)) {
-            if (asking.isRelayed) {
+            if (asking.hasNotices) {
                 subscriber.restart(asking, false, true);
             }
         } else if (failure instanceof RefusedException && !served.get(0).isAlone()) {

@@ -60,11 +60,11 @@ final class DirectPuts {
     }
 
     /** Notes a put of a key that this instance has no value for. */
-    void missing(LocalKeys.Named key, Object value, boolean isDirect, long nowNanos) {
-        if (!isLostOften(key, isDirect, nowNanos)) {
+    void missing(LocalKeys.Named key, Object value, boolean isRelayed, long nowNanos) {
+        if (!isLostOften(key, isRelayed, nowNanos)) {
             return;
         }
-        var other = isDirect
+        var other = isRelayed
                 ? "the instances put different values: by a timestamp, by the order of a list, or because callers change the object"
                 : "its evictions need the log";
         warn.accept(
@@ -74,13 +74,13 @@ final class DirectPuts {
     }
 
     /** A value with a digest counts as lost only if a put has removed it. */
-    private synchronized boolean isLostOften(LocalKeys.Named key, boolean isDirect, long nowNanos) {
+    private synchronized boolean isLostOften(LocalKeys.Named key, boolean isRelayed, long nowNanos) {
         int name = key.name().fingerprint();
         var watched = byName.get(name);
         if (watched == null || !watched.isStored) {
             return false;
         }
-        boolean mayBeByPut = !isDirect
+        boolean mayBeByPut = !isRelayed
                 || watched.digest == Slot.NO_DIGEST
                 || watched.wasChanged
                 || changed.hasOtherPut(name, watched.digest);

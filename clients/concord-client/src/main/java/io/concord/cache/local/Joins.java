@@ -61,7 +61,7 @@ final class Joins {
         for (var each = asking.unjoined.iterator(); each.hasNext() && all.size() < room; ) {
             var other = each.next();
             if (!refusedUntilNanos.containsKey(other)
-                    && (other.cursor.mode == CacheCursor.Mode.UNKNOWN ? asking.isRelayed : other.wasUsedLately(now))) {
+                    && (other.cursor.mode == CacheCursor.Mode.UNKNOWN ? asking.hasNotices : other.wasUsedLately(now))) {
                 all.add(other);
             }
         }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * io.concord.transport.StoreConnection#stamp}. Thread-safe; the {@link Subscriber} invalidates under its lock.
  */
 public final class LocalCache implements NearCacheStatistics {
-    /** The fingerprint that every change in the cache invalidates, except those of {@link #expectChange}. */
+    /** The fingerprint that every change in the cache invalidates, except those of {@link #noteOwnChange}. */
     public static final int ANY_KEY = 0;
 
     /** The fingerprint that all tagged values share. */
@@ -52,7 +52,7 @@ public final class LocalCache implements NearCacheStatistics {
 
     private final Map<String, KeyVersions> versionsByPrefix = new ConcurrentHashMap<>();
 
-    /** The hash codes of the inexact keys that this instance is changing, by the fingerprints of their names. */
+    /** The hash codes of the ambiguous keys that this instance is changing, by the fingerprints of their names. */
     private final Map<Integer, Integer> ownChanges = new ConcurrentHashMap<>();
 
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -76,8 +76,8 @@ public final class LocalCache implements NearCacheStatistics {
         return versionsByPrefix.computeIfAbsent(prefix, KeyVersions::new);
     }
 
-    /** Lets the next invalidation of this name spare the inexact keys that cannot be equal. Otherwise a put would remove the one before. */
-    void expectChange(Key name, int hash) {
+    /** Lets the next invalidation of this name spare the ambiguous keys that cannot be equal. Otherwise a put would remove the one before. */
+    void noteOwnChange(Key name, int hash) {
         if (ownChanges.size() >= OWN_CHANGES_MAX) {
             ownChanges.clear();
         }
@@ -182,7 +182,7 @@ public final class LocalCache implements NearCacheStatistics {
         }
     }
 
-    /** Returns whether the name may stand for any inexact key. */
+    /** Returns whether the name may stand for any ambiguous key. */
     private boolean invalidateName(Slot slot) {
         invalidate(slot);
         int name = slot.fingerprint();

@@ -126,7 +126,7 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
             deliver(present);
         }
         var state = subscriber.state();
-        if (!state.isRelayed && applied() != Long.MAX_VALUE) {
+        if (!state.hasNotices && applied() != Long.MAX_VALUE) {
             checkUpgrade(state);
         }
     }
@@ -194,7 +194,7 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
             subscriber.state().leave();
         });
         catchUp.ended()
-                .thenCompose(joined -> subscriber.farewells())
+                .thenCompose(joined -> subscriber.unsubscriptions())
                 .thenCombine(ended, (left, sent) -> true)
                 .toCompletableFuture()
                 .completeOnTimeout(false, Subscribe.LEASE_MILLIS, TimeUnit.MILLISECONDS)

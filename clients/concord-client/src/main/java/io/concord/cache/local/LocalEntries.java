@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local values of a cache as the engine uses them. Evictions are notices while the cache is direct. Otherwise they are
+ * The local values of a cache as the engine uses them. Evictions are notices while the cache is relayed. Otherwise they are
  * those of the shared cache, which the cluster reports to all instances.
  */
 public final class LocalEntries implements ResultStore {
@@ -209,7 +209,7 @@ LocalKeys.Named named(Object key) {
         return time.isEmpty() ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(time.get());
     }
 
-    /** Other clients may evict an inexact key under a name that this one cannot know. {@link LocalSearch} relies on the order. */
+    /** Other clients may evict an ambiguous key under a name that this one cannot know. {@link LocalSearch} relies on the order. */
     int[] fingerprints(LocalKeys.Named key, Tags tags) {
         int name = key.name().fingerprint();
         if (tags.isEmpty() && key.isExact() && key.twin() == null) {
@@ -290,7 +290,7 @@ LocalKeys.Named named(Object key) {
             Scope scope, OwnChange.Check check, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
         var key = scope instanceof Scope.One one ? one.local() : null;
         if (key != null && !key.isExact() && key.isIdentified()) {
-            cache.expectChange(key.name(), key.hash());
+            cache.noteOwnChange(key.name(), key.hash());
         }
         return subscription.evict(
                 new OwnChange(cache, namesOf(scope), check),
@@ -315,7 +315,7 @@ LocalKeys.Named named(Object key) {
     /**
      * Evicts the name of a row, and completes as {@link Put#evict} does.
      *
-     * @param throughLog does that unless the cache is direct
+     * @param throughLog does that unless the cache is relayed
      */
     public CompletionStage<Long> evictRow(
             Key name, long since, boolean isStrict, Supplier<CompletionStage<Long>> throughLog) {
@@ -372,13 +372,13 @@ LocalKeys.Named named(Object key) {
 
     @Override
     public @Nullable Relay relay() {
-        return subscription.isDirect() ? subscription.all.notifier : null;
+        return subscription.isRelayed() ? subscription.all.notifier : null;
     }
 
     @Override
     public CompletionStage<?> whenRouted() {
         var routed = subscription.whenRouted().toCompletableFuture();
-        return routed.isDone() && subscription.isDirect()
+        return routed.isDone() && subscription.isRelayed()
                 ? routed
                 : routed.thenCompose(known -> whenOpen().thenApply(open -> true));
     }

@@ -16,7 +16,7 @@ import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.LoadOwner;
 import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.Scope;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param replacement see {@link LocalValues#LocalValues}
  */
 public record LocalSlot(
-        LocalEntries entries, OwnWrites state, Object key, LocalKeys.Named named, Caller caller, boolean mayBeLoad, Supplier<Optional<ValueStore>> replacement) implements Slot {
+        LocalEntries entries, OwnWrites state, Object key, LocalKeys.Named named, Caller caller, boolean mayBeLoad, Supplier<Optional<ValueStore>> replacement) implements EntrySlot {
  private static final CallContext ANY_TYPE = new CallContext() {};
 
     @Override
@@ -55,19 +55,19 @@ public record LocalSlot(
         return caller.isWaiting();
     }
 
-    private Optional<Slot> replaced() { return replacement.get().map(other -> other.slot(key, caller, ANY_TYPE)); }
+    private Optional<EntrySlot> replaced() { return replacement.get().map(other -> other.slot(key, caller, ANY_TYPE)); }
 
     @Override
     public CompletionStage<ReadResult> read() {
         return entries.whenReadable()
-                .thenCompose(valid -> replaced().map(Slot::read).orElseGet(() -> CompletableFuture.completedFuture(
+                .thenCompose(valid -> replaced().map(EntrySlot::read).orElseGet(() -> CompletableFuture.completedFuture(
                                 valid
                                         ? new ReadResult(value(), LoadOwner.EACH_INSTANCE)
                                         : new ReadResult(null, LoadOwner.OFFLINE))
                         ));
     }
 
-    /** Any pending change may concern an inexact key. */
+    /** Any pending change may concern an ambiguous key. */
     private @Nullable Object value() {
         return named.isExact() || state.isSettled() ? entries.find(named.key()) : null;
     }
@@ -142,7 +142,7 @@ public record LocalSlot(
     /** Call it before a put that {@link #mayBeLoad}. */
     void watchPut(Object value) {
         if (state.isSettled(scope()) && entries.find(named.key()) == null) {
-            entries.directPuts.missing(named, value, entries.subscription.isDirect(), entries.clock());
+            entries.directPuts.missing(named, value, entries.subscription.isRelayed(), entries.clock());
         }
     }
 

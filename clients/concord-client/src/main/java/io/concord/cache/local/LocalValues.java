@@ -4,7 +4,7 @@ import io.concord.cache.statistics.CacheStatistics;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.ResultStore.FillResult;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -71,14 +71,14 @@ public final class LocalValues implements ValueStore {
     }
 
     @Override
-    public Slot slotToPut(Object key, Object value, Caller caller, CallContext call) {
+    public EntrySlot slotToPut(Object key, Object value, Caller caller, CallContext call) {
         var slot = new LocalSlot(entries, writes, key, entries.named(key), caller, true, replacement);
         slot.watchPut(value);
         return slot;
     }
 
     @Override
-    public List<Key> aliases(Slot slot) { return entries.keys().aliases(((LocalSlot) slot).named()); }
+    public List<Key> aliases(EntrySlot slot) { return entries.keys().aliases(((LocalSlot) slot).named()); }
 
     @Override
     public CompletionStage<Boolean> removeAlias(Object key, Key alias) {
@@ -86,7 +86,7 @@ public final class LocalValues implements ValueStore {
     }
 
     @Override
-    public CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags) {
+    public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags) {
         return entries.whenValid().thenCompose(valid -> replacement.get()
             .map(other -> other.create(slot, value, tags))
             .orElseGet(() -> CompletableFuture.completedFuture(valid ? ((LocalSlot) slot).create(value, tags) : FillResult.NOTHING)));

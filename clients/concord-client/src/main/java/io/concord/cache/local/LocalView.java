@@ -43,7 +43,7 @@ public record LocalView(LocalEntries entries, OwnWrites state) implements LocalS
     /** A notice is applied before it is sent. */
     @Override
     public CompletionStage<?> applyOwnChanges() {
-        return entries.subscription.isDirect() ? CompletableFuture.completedFuture(true) : entries.cluster.afterMiss();
+        return entries.subscription.isRelayed() ? CompletableFuture.completedFuture(true) : entries.cluster.afterMiss();
     }
 
     @Override

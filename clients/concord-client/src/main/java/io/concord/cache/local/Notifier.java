@@ -2,7 +2,7 @@ package io.concord.cache.local;
 
 import io.concord.core.operation.Notice;
 import io.concord.cache.local.CacheCursor.Mode;
-import io.concord.cache.local.Outbox.Letter;
+import io.concord.cache.local.Outbox.PendingNotice;
 import io.concord.cache.store.Relay;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class Notifier implements Relay {
     private final Subscriber subscriber;
     private final Outbox outbox;
     private final Timer timer;
-    private final StandingWill standing;
+    private final SharedAnnouncement shared;
     private final CommitPace blockedCommits = new CommitPace();
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Announced> open = ConcurrentHashMap.newKeySet();
@@ -34,7 +34,7 @@ final class Notifier implements Relay {
         this.subscriber = subscriber;
         this.outbox = outbox;
         this.timer = timer;
-        this.standing = new StandingWill(subscriber, timer, will -> begin(new NoticeKeys(), will, false), this::end);
+        this.shared = new SharedAnnouncement(subscriber, timer, onCrash -> begin(new NoticeKeys(), onCrash, false), this::end);
     }
 
     /** Returns whether a step of {@link #atomically} runs on this thread. */
@@ -91,7 +91,7 @@ final class Notifier implements Relay {
                         : CompletableFuture.completedFuture(
                                 complete(changes, ended.get(0).term(), null));
         for (var one : announcements) {
-            if (one instanceof StandingWill.Use use) {
+            if (one instanceof SharedAnnouncement.Use use) {
                 sent.thenRun(use::release);
             }
         }
@@ -128,60 +128,60 @@ final class Notifier implements Relay {
 
     /** The ends travel with the notice, so that the next load of any instance is stored. */
     private CompletionStage<Boolean> notice(List<OwnChange> changes, NoticeKeys keys, CompletableFuture<?> after) {
-        var letter = new Letter(new Notice(Notice.PLAIN, keys.parts(), List.of()), keys.caches(), true);
-        outbox.admit(letter);
-        after.thenRun(() -> outbox.send(letter));
-        return letter.confirmed.handle((term, failure) -> complete(changes, term, failure));
+        var pending = new PendingNotice(new Notice(Notice.PLAIN, keys.parts(), List.of()), keys.caches(), true);
+        outbox.admit(pending);
+        after.thenRun(() -> outbox.send(pending));
+        return pending.confirmed.handle((term, failure) -> complete(changes, term, failure));
     }
 
-    /** A cache that is direct after the commit is cleared before any instance shares it. */
+    /** A cache that is relayed after the commit is cleared before any instance shares it. */
     private static boolean complete(List<OwnChange> changes, @Nullable Long term, @Nullable Throwable failure) {
         boolean isWhole = true;
         for (var change : changes) {
-            boolean isNoticed = term != null && term != Outbox.REFUSED && change.cache.cursor.mode == Mode.DIRECT;
+            boolean wasRelayed = term != null && term != Outbox.REFUSED && change.cache.cursor.mode == Mode.RELAYED;
             if (failure == null) {
-                change.isNoticed.complete(isNoticed);
-                isWhole &= isNoticed;
+                change.wasRelayed.complete(wasRelayed);
+                isWhole &= wasRelayed;
             } else {
-                change.isNoticed.completeExceptionally(failure);
+                change.wasRelayed.completeExceptionally(failure);
             }
         }
         return isWhole;
     }
 
     @Override
-    public Announcement announce(List<Expected> changes) {
+    public Announcement announce(List<PlannedEviction> changes) {
         var caches = new ArrayList<LocalCache>(changes.size());
         changes.forEach(change -> caches.add(((LocalEntries) change.store()).cache));
-        var use = standing.useIfBusy(caches);
+        var use = shared.useIfBusy(caches);
         return use != null ? use : begin(changes, false);
     }
 
     @Override
-    public Announcement block(List<Expected> changes) {
+    public Announcement block(List<PlannedEviction> changes) {
         return begin(changes, true);
     }
 
     @Override
-    public Announcement blockForCommit(List<Expected> changes) {
+    public Announcement blockForCommit(List<PlannedEviction> changes) {
         var state = subscriber.state();
         var block = begin(changes, true);
         block.replacesNoticeIn = blockedCommits.noteCommit(subscriber.connection.nanoTime()) ? state : null;
         return block;
     }
 
-    private Announced begin(List<Expected> changes, boolean awaits) {
+    private Announced begin(List<PlannedEviction> changes, boolean awaits) {
         var keys = new NoticeKeys();
-        var will = new NoticeKeys();
+        var onCrash = new NoticeKeys();
         for (var change : changes) {
             var entries = (LocalEntries) change.store();
-            (change.isCertain() ? keys : will).add(entries.cache, entries.namesOf(change.scope()));
+            (change.isCertain() ? keys : onCrash).add(entries.cache, entries.namesOf(change.scope()));
         }
-        return begin(keys, will, awaits);
+        return begin(keys, onCrash, awaits);
     }
 
-    private Announced begin(NoticeKeys keys, NoticeKeys will, boolean awaits) {
-        var announced = new Announced(numbers.incrementAndGet(), keys, will, awaits, outbox);
+    private Announced begin(NoticeKeys keys, NoticeKeys onCrash, boolean awaits) {
+        var announced = new Announced(numbers.incrementAndGet(), keys, onCrash, awaits, outbox);
         open.add(announced);
         announced.expireBy(timer, () -> end(announced));
         announced.begin(subscriber.connection.nanoTime());
@@ -195,8 +195,8 @@ final class Notifier implements Relay {
                 open.stream().map(one -> one.repeat(subscriber.term(), now)).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Ends the standing will, unless a transaction still needs it. */
+    /** Ends the shared announcement, unless a transaction still needs it. */
     void close() {
-        standing.retire();
+        shared.retire();
     }
 }

@@ -45,7 +45,7 @@ final class Outbox {
     private static final long END_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** A notice on its way. */
-    static final class Letter {
+    static final class PendingNotice {
         /** Completes with the term of the leader that has confirmed it, or with {@link #REFUSED}. Fails at the timeout. */
         final CompletableFuture<Long> confirmed = new CompletableFuture<>();
 
@@ -57,7 +57,7 @@ final class Outbox {
         private volatile @Nullable Throwable failure;
 
         /** @param awaits see {@link BatchOperation.Notify#awaits} */
-        Letter(Notice notice, Collection<LocalCache> caches, boolean awaits) {
+        PendingNotice(Notice notice, Collection<LocalCache> caches, boolean awaits) {
             this.awaits = awaits;
             this.notice = notice;
             this.caches = caches;
@@ -65,15 +65,15 @@ final class Outbox {
     }
 
     /** @param ends the times at which the announcements expire, by their numbers */
-    private record Request(long term, List<Letter> letters, Map<Long, Long> ends, CompletableFuture<Outcome> answer) {}
+    private record Request(long term, List<PendingNotice> pendingNotices, Map<Long, Long> ends, CompletableFuture<Outcome> answer) {}
 
     private final Subscriber subscriber;
     private final CatchUp catchUp;
     private final Timer timer;
-    private final Set<Letter> open = ConcurrentHashMap.newKeySet();
+    private final Set<PendingNotice> open = ConcurrentHashMap.newKeySet();
 
     // Guarded by this.
-    private final Deque<Letter> ready = new ArrayDeque<>();
+    private final Deque<PendingNotice> ready = new ArrayDeque<>();
     private final List<Request> underWay = new ArrayList<>();
     private Map<Long, Long> ends = new LinkedHashMap<>();
     private long endsDueNanos;
@@ -87,62 +87,62 @@ final class Outbox {
         this.timer = timer;
     }
 
-    /** Starts the timeout of a letter that is sent later. */
-    void admit(Letter letter) {
-        open.add(letter);
+    /** Starts the timeout of a notice that is sent later. */
+    void admit(PendingNotice pending) {
+        open.add(pending);
         var timeout = timer.after(
-                subscriber.connection.timeout().toNanos(), () -> letter.confirmed.completeExceptionally(late(letter)));
-        letter.confirmed.whenComplete((term, failure) -> {
+                subscriber.connection.timeout().toNanos(), () -> pending.confirmed.completeExceptionally(late(pending)));
+        pending.confirmed.whenComplete((term, failure) -> {
             timeout.run();
-            open.remove(letter);
+            open.remove(pending);
         });
     }
 
-    private RuntimeException late(Letter letter) {
-        var text = "the eviction in '" + letter.caches.iterator().next().namespace()
+    private RuntimeException late(PendingNotice pending) {
+        var text = "the eviction in '" + pending.caches.iterator().next().namespace()
                 + "' was not confirmed: the timeout of "
                 + subscriber.connection.timeout().toMillis() + " ms has expired";
-        return letter.isUnderWay
-                ? new IndeterminateException(text, letter.failure)
-                : new UnavailableException(text, letter.failure);
+        return pending.isUnderWay
+                ? new IndeterminateException(text, pending.failure)
+                : new UnavailableException(text, pending.failure);
     }
 
-    void send(Letter letter) {
-        if (letter.confirmed.isDone()) {
+    void send(PendingNotice pending) {
+        if (pending.confirmed.isDone()) {
             return;
         }
-        long leased = subscriber.leasedTerm(letter.caches);
+        long leased = subscriber.leasedTerm(pending.caches);
         if (leased != 0) {
-            enqueue(letter, leased);
+            enqueue(pending, leased);
             return;
         }
-        var proofs = letter.caches.stream()
+        var proofs = pending.caches.stream()
                 .map(cache -> catchUp.of(cache).toCompletableFuture())
                 .toList();
         CompletableFuture.allOf(proofs.toArray(CompletableFuture<?>[]::new)).whenComplete((all, failure) -> {
             long term = failure != null
                     ? 0
                     : proofs.stream().mapToLong(one -> one.join().term()).min().orElse(0);
-            if (!subscriber.state().isRelayed
+            if (!subscriber.state().hasNotices
                     || (failure != null && Failures.cause(failure) instanceof RefusedException)) {
-                letter.confirmed.complete(REFUSED);
+                pending.confirmed.complete(REFUSED);
             } else if (term == 0) {
-                retry(letter, failure);
+                retry(pending, failure);
             } else {
-                enqueue(letter, term);
+                enqueue(pending, term);
             }
         });
     }
 
-    private void retry(Letter letter, @Nullable Throwable failure) {
-        letter.failure = failure == null ? letter.failure : Failures.cause(failure);
-        timer.after(RETRY_NANOS, () -> send(letter));
+    private void retry(PendingNotice pending, @Nullable Throwable failure) {
+        pending.failure = failure == null ? pending.failure : Failures.cause(failure);
+        timer.after(RETRY_NANOS, () -> send(pending));
     }
 
-    private void enqueue(Letter letter, long term) {
-        letter.term = term;
+    private void enqueue(PendingNotice pending, long term) {
+        pending.term = term;
         synchronized (this) {
-            ready.add(letter);
+            ready.add(pending);
         }
         sendNext();
     }
@@ -180,23 +180,23 @@ final class Outbox {
 
     private synchronized @Nullable Request nextRequest() {
         long now = subscriber.connection.nanoTime();
-        ready.removeIf(letter -> letter.confirmed.isDone());
+        ready.removeIf(pending -> pending.confirmed.isDone());
         if (underWay.size() >= UNDER_WAY_MAX
                 || (last != null && now - lastNanos < GATHER_NANOS)
                 || (ready.isEmpty() && (ends.isEmpty() || now - endsDueNanos < 0))) {
             setAlarm();
             return null;
         }
-        var letters = new ArrayList<Letter>();
-        for (var each = ready.iterator(); each.hasNext() && letters.size() < NOTICES_MAX; ) {
-            var letter = each.next();
-            if (letters.isEmpty() || (letter.term == letters.get(0).term && letter.awaits == letters.get(0).awaits)) {
-                letters.add(letter);
+        var pendingNotices = new ArrayList<PendingNotice>();
+        for (var each = ready.iterator(); each.hasNext() && pendingNotices.size() < NOTICES_MAX; ) {
+            var pending = each.next();
+            if (pendingNotices.isEmpty() || (pending.term == pendingNotices.get(0).term && pending.awaits == pendingNotices.get(0).awaits)) {
+                pendingNotices.add(pending);
                 each.remove();
             }
         }
-        long term = letters.isEmpty() ? subscriber.term() : letters.get(0).term;
-        var request = new Request(term, letters, ends, new CompletableFuture<>());
+        long term = pendingNotices.isEmpty() ? subscriber.term() : pendingNotices.get(0).term;
+        var request = new Request(term, pendingNotices, ends, new CompletableFuture<>());
         ends = new LinkedHashMap<>();
         underWay.add(request);
         last = request;
@@ -209,11 +209,11 @@ final class Outbox {
         var notices = new ArrayList<Notice>();
         var caches = new LinkedHashSet<LocalCache>();
         boolean awaits = false;
-        for (var letter : request.letters()) {
-            notices.add(letter.notice);
-            caches.addAll(letter.caches);
-            awaits = letter.awaits;
-            letter.isUnderWay = true;
+        for (var pending : request.pendingNotices()) {
+            notices.add(pending.notice);
+            caches.addAll(pending.caches);
+            awaits = pending.awaits;
+            pending.isUnderWay = true;
         }
         Sent sent;
         synchronized (subscriber) {
@@ -240,7 +240,7 @@ final class Outbox {
     @SuppressWarnings("ReferenceEquality")
     private void ended(Request request, @Nullable Outcome outcome, @Nullable Throwable failure) {
         boolean isConfirmed =
-                outcome instanceof BatchOutcome.News news && news.position().term() == request.term();
+                outcome instanceof BatchOutcome.PollResponse news && news.position().term() == request.term();
         boolean isRefused =
                 outcome instanceof BatchOutcome.Failed failed && failed.effect() == ErrorCode.Effect.REFUSED;
         synchronized (this) {
@@ -251,12 +251,12 @@ final class Outbox {
             end(request.ends(), END_RETRY_NANOS);
         }
         sendNext();
-        for (var letter : request.letters()) {
-            letter.isUnderWay = outcome instanceof BatchOutcome.Failed failed && failed.isUnconfirmed();
+        for (var pending : request.pendingNotices()) {
+            pending.isUnderWay = outcome instanceof BatchOutcome.Failed failed && failed.isUnconfirmed();
             if (isConfirmed || isRefused) {
-                letter.confirmed.complete(isConfirmed ? request.term() : REFUSED);
+                pending.confirmed.complete(isConfirmed ? request.term() : REFUSED);
             } else {
-                retry(letter, failure);
+                retry(pending, failure);
             }
         }
     }
@@ -286,9 +286,9 @@ final class Outbox {
         }
     }
 
-    /** Fails the open letters, because the timer runs no more. */
+    /** Fails the open notices, because the timer runs no more. */
     void close() {
-        open.forEach(letter -> letter.confirmed.completeExceptionally(
+        open.forEach(pending -> pending.confirmed.completeExceptionally(
                 new UnavailableException("the eviction was not confirmed: the cache manager is closed", null)));
     }
 }

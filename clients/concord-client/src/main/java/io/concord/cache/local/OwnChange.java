@@ -15,7 +15,7 @@ final class OwnChange {
     final Check check;
 
     /** Completes with false if the eviction must go through the log instead. */
-    final CompletableFuture<Boolean> isNoticed = new CompletableFuture<>();
+    final CompletableFuture<Boolean> wasRelayed = new CompletableFuture<>();
 
     /** The tick of the eviction in this instance, or {@link Put#CHANGED}. */
     private volatile long stamp;

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the invalidations for the local caches of one connection. Gives a {@link SubscriberState} the time and the cluster's
- * answers, and sends its requests. Its lock guards that state and the {@link NewsReader}. Thread-safe.
+ * answers, and sends its requests. Its lock guards that state and the {@link PollReader}. Thread-safe.
  */
 final class Subscriber {
     final StoreConnection connection;
-    final NewsReader reader;
+    final PollReader reader;
     private final Set<SubscriberSafeguard> safeguards;
     private final Alarm alarm;
     private final Runnable afterStep;
@@ -45,13 +45,13 @@ final class Subscriber {
         this.connection = connection;
         this.safeguards = safeguards;
         this.afterStep = afterStep;
-        this.reader = new NewsReader(connection, safeguards);
+        this.reader = new PollReader(connection, safeguards);
         this.alarm = new Alarm(timer, () -> step(now -> {}));
         this.state = newState(true);
     }
 
-    private SubscriberState newState(boolean isRelayed) {
-        return new SubscriberState(connection.newClientName(), isRelayed, reader, safeguards, connection.nanoTime());
+    private SubscriberState newState(boolean hasNotices) {
+        return new SubscriberState(connection.newClientName(), hasNotices, reader, safeguards, connection.nanoTime());
     }
 
     SubscriberState state() {
@@ -59,13 +59,13 @@ final class Subscriber {
     }
 
     /** Drops all values, and begins anew. Does nothing if another state has replaced the given one. */
-    void restart(SubscriberState given, boolean isRelayed, boolean isSameCluster) {
+    void restart(SubscriberState given, boolean hasNotices, boolean isSameCluster) {
         step(now -> {
             if (given == state) {
                 given.leave();
-                state = newState(isRelayed);
+                state = newState(hasNotices);
                 if (isSameCluster) {
-                    state.takeFarewells(given);
+                    state.takeUnsubscriptions(given);
                 }
                 reader.reset();
             }
@@ -130,7 +130,7 @@ final class Subscriber {
     synchronized boolean admitsFirstCall(LocalCache cache) {
         var shared = lease;
         boolean admits = cache.cursor.isUnused
-                && state.isRelayed
+                && state.hasNotices
                 && cache.localEntries() == 0
                 && shared != null
                 && shared.isValid(connection.nanoTime());
@@ -144,7 +144,7 @@ final class Subscriber {
     /** Sends a request with the connection's retries. Completes with {@link Proof#NONE} if the answer lacks invalidations. */
     CompletionStage<Proof> read(SubscriberState asking, Sent sent) {
         return connection.read(asking.encoded(sent)).thenApply(reply -> {
-            var proof = reply.outcome() instanceof BatchOutcome.News news
+            var proof = reply.outcome() instanceof BatchOutcome.PollResponse news
                     ? new Proof(news.position().term(), news.recovery() == 0)
                     : new Proof(0, true);
             return answered(asking, sent, reply.outcome()) ? proof : Proof.NONE;
@@ -156,8 +156,8 @@ final class Subscriber {
         return compute(now -> asking == state && asking.answered(sent, outcome, now));
     }
 
-    /** Completes when the cluster has the farewells so far. */
-    synchronized CompletionStage<?> farewells() {
+    /** Completes when the cluster has the unsubscriptions so far. */
+    synchronized CompletionStage<?> unsubscriptions() {
         return left;
     }
 
@@ -181,8 +181,8 @@ final class Subscriber {
                     sends.add(() -> send(asking, sent));
                 }
             }
-            for (var farewell = asking.nextFarewell(); farewell != null; farewell = asking.nextFarewell()) {
-                sends.add(leaving(farewell));
+            for (var unsubscription = asking.nextUnsubscription(); unsubscription != null; unsubscription = asking.nextUnsubscription()) {
+                sends.add(leaving(unsubscription));
             }
             alarm.set(asking.waitNanos(now), now);
             lease = asking.lease();
@@ -203,9 +203,9 @@ final class Subscriber {
         answer.whenComplete((outcome, failure) -> answered(asking, sent, outcome));
     }
 
-    private Runnable leaving(Subscribe farewell) {
+    private Runnable leaving(Subscribe unsubscription) {
         var done = new CompletableFuture<Boolean>();
         left = CompletableFuture.allOf(left, done);
-        return () -> connection.write(farewell).whenComplete((reply, failure) -> done.complete(true));
+        return () -> connection.write(unsubscription).whenComplete((reply, failure) -> done.complete(true));
     }
 }

@@ -11,5 +11,5 @@ enum SubscriberSafeguard {
     /** An answer that was overtaken does not replace the announcements. */
     ONLY_NEWER_ANSWERS,
     /** An invalidation that arrives after this instance's put removes that value, even if it has an older stamp. */
-    LATE_NEWS_DROP_PUTS
+    LATE_ANSWERS_DROP_PUTS
 }

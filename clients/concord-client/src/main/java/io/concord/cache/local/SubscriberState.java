@@ -1,7 +1,7 @@
 package io.concord.cache.local;
 
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Outcome;
@@ -10,7 +10,7 @@ import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
-import io.concord.core.protocol.batch.BatchOutcome.News;
+import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
 import io.concord.cache.near.SlowClientBackoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class SubscriberState {
     private static final int IDLE_RENEWALS_MAX = 120;
 
     /** False below format level 5. */
-    final boolean isRelayed;
+    final boolean hasNotices;
 
     /** The last recovery for which this client has delivered its evictions. */
     long delivered;
@@ -50,12 +50,12 @@ final class SubscriberState {
     final Set<LocalCache> unjoined;
 
     private String client;
-    private final NewsReader reader;
+    private final PollReader reader;
     private final Set<SubscriberSafeguard> safeguards;
     private final SlowClientBackoff backoff;
     private final Set<LocalCache> joined = new LinkedHashSet<>();
     private final Set<LocalCache> behind = new LinkedHashSet<>();
-    private final Queue<Subscribe> farewells = new ArrayDeque<>();
+    private final Queue<Subscribe> unsubscriptions = new ArrayDeque<>();
     private long id = Subscribe.JOIN;
     private @Nullable SubscriberLease lease;
     private @Nullable Sent renewal;
@@ -68,7 +68,7 @@ final class SubscriberState {
     /** Counts the answers with invalidations, and those of them whose confirmation has reached the cluster in time. */
     private long news;
 
-    private long confirmedNews;
+    private long confirmedChanges;
 
     /**
      * A request under way.
@@ -79,9 +79,9 @@ final class SubscriberState {
     record Sent(Listen listen, @Nullable SubscriberLease lease, List<LocalCache> caches, long atNanos, long news) {}
 
     SubscriberState(
-            String client, boolean isRelayed, NewsReader reader, Set<SubscriberSafeguard> safeguards, long nowNanos) {
+            String client, boolean hasNotices, PollReader reader, Set<SubscriberSafeguard> safeguards, long nowNanos) {
         this.client = client;
-        this.isRelayed = isRelayed;
+        this.hasNotices = hasNotices;
         this.reader = reader;
         this.unjoined = new LinkedHashSet<>(reader.caches());
         this.safeguards = safeguards;
@@ -112,7 +112,7 @@ final class SubscriberState {
     }
 
     int cachesMax() {
-        return isRelayed ? Subscribe.RELAYED_NAMESPACES_MAX : Subscribe.NAMESPACES_MAX;
+        return hasNotices ? Subscribe.RELAYED_NAMESPACES_MAX : Subscribe.NAMESPACES_MAX;
     }
 
     /** Returns how many more caches the cluster accepts. */
@@ -122,7 +122,7 @@ final class SubscriberState {
 
     /** Returns the request that adds caches. Only one may be under way. */
     Subscribe subscription(List<LocalCache> added) {
-        return new Subscribe(id, client, namespaces(added), isRelayed);
+        return new Subscribe(id, client, namespaces(added), hasNotices);
     }
 
     void subscribed(Subscribe request, List<LocalCache> added, long subscriber, long nowNanos) {
@@ -134,7 +134,7 @@ final class SubscriberState {
         added.forEach(unjoined::remove);
         behind.addAll(added);
         idleRenewals = 0;
-        if (!isRelayed) {
+        if (!hasNotices) {
             // The requests under way do not name the new caches.
             restart(nowNanos, 0);
         }
@@ -147,10 +147,10 @@ final class SubscriberState {
         waitAtNanos = nowNanos;
     }
 
-    /** Ends the lease first: once the cluster has the farewell, no writer waits for this client. The values stay. */
+    /** Ends the lease first: once the cluster has the unsubscription, no writer waits for this client. The values stay. */
     void leave() {
         for (var cache : joined) {
-            cache.cursor.position = NewsReader.positionOf(cache);
+            cache.cursor.position = PollReader.positionOf(cache);
             cache.cursor.stamp = cache.stamp();
             cache.lease = null;
             if (reader.isOpen(cache)) {
@@ -158,7 +158,7 @@ final class SubscriberState {
             }
         }
         if (id != Subscribe.JOIN) {
-            farewells.add(new Subscribe(id, client, List.of(), isRelayed));
+            unsubscriptions.add(new Subscribe(id, client, List.of(), hasNotices));
         }
         id = Subscribe.JOIN;
         joined.clear();
@@ -173,12 +173,12 @@ final class SubscriberState {
         client = name;
     }
 
-    @Nullable Subscribe nextFarewell() {
-        return farewells.poll();
+    @Nullable Subscribe nextUnsubscription() {
+        return unsubscriptions.poll();
     }
 
-    void takeFarewells(SubscriberState earlier) {
-        farewells.addAll(earlier.farewells);
+    void takeUnsubscriptions(SubscriberState earlier) {
+        unsubscriptions.addAll(earlier.unsubscriptions);
     }
 
     @Nullable Sent nextRenewal(long nowNanos) {
@@ -210,7 +210,7 @@ final class SubscriberState {
 
     /** Returns the request for all subscribed caches. */
     Sent ofAll(SubscriberLease shared, boolean renews, long nowNanos) {
-        var named = isRelayed ? List.<LocalCache>of() : List.copyOf(joined);
+        var named = hasNotices ? List.<LocalCache>of() : List.copyOf(joined);
         var listen = new Listen(id, client, shared.position, namespaces(named), renews, delivered);
         return new Sent(listen, shared, named, nowNanos, news);
     }
@@ -218,14 +218,14 @@ final class SubscriberState {
     /** Returns the request for some caches, which confirms nothing. */
     Sent of(List<LocalCache> caches, boolean renews, long nowNanos) {
         var seen = caches.stream()
-                .map(NewsReader::positionOf)
+                .map(PollReader::positionOf)
                 .reduce(Position::min)
                 .orElse(new Position(Long.MAX_VALUE, 0, 0));
         var listen = new Listen(Subscribe.JOIN, client, seen, namespaces(caches), renews, delivered);
         return new Sent(listen, null, caches, nowNanos, news);
     }
 
-    /** Returns the request that tells a writer the news of the caches that it changes. */
+    /** Returns the request that tells a writer the invalidations of the caches that it changes. */
     Sent ofWriter(Collection<LocalCache> caches, long nowNanos) {
         boolean areSubscribed = true;
         for (var cache : caches) {
@@ -245,23 +245,23 @@ final class SubscriberState {
     /** Returns a request in the form that the cluster knows. */
     BatchOperation.Read encoded(Sent sent) {
         var listen = sent.listen();
-        return isRelayed
+        return hasNotices
                 ? listen
                 : new BatchOperation.Changes(
                         listen.subscriber(), client, listen.seen().stamp(), listen.namespaces(), listen.renews());
     }
 
-    private static @Nullable News decoded(Sent sent, @Nullable Outcome outcome) {
+    private static @Nullable PollResponse decoded(Sent sent, @Nullable Outcome outcome) {
         if (!(outcome instanceof Changed answer)) {
-            return outcome instanceof News relayed ? relayed : null;
+            return outcome instanceof PollResponse relayed ? relayed : null;
         }
-        var caches = new ArrayList<CacheNews>();
+        var caches = new ArrayList<PolledCache>();
         for (int i = 0; i < sent.caches().size(); i++) {
             var namespace = sent.caches().get(i).namespace();
             caches.add(
-                    new CacheNews(namespace, false, answer.caches().get(i), Invalidated.NOTHING, Invalidated.NOTHING));
+                    new PolledCache(namespace, false, answer.caches().get(i), Invalidated.NOTHING, Invalidated.NOTHING));
         }
-        return new News(
+        return new PollResponse(
                 answer.revision(), new Position(answer.stamp(), 0, 0), answer.active(), 0, caches, answer.tags());
     }
 
@@ -274,28 +274,28 @@ final class SubscriberState {
         var answer = decoded(sent, outcome);
         var shared = sent.lease();
         boolean isOwn =
-                shared != null && shared == lease && (isRelayed || sent.caches().size() == joined.size());
+                shared != null && shared == lease && (hasNotices || sent.caches().size() == joined.size());
         boolean isCurrent = answer != null && answer.position().term() >= reader.term();
         boolean isComplete = answer != null && isCurrent && (shared == null || (isOwn && answer.active()));
-        long newsBefore = news;
+        long changesBefore = news;
         if (answer != null && isCurrent) {
             apply(sent, answer, isComplete, nowNanos);
         }
-        schedule(sent, outcome == null, isComplete, news > newsBefore, nowNanos);
+        schedule(sent, outcome == null, isComplete, news > changesBefore, nowNanos);
         if (isOwn && sent.listen().renews() && outcome != null && (answer == null || (isCurrent && !isComplete))) {
             dismissed(nowNanos);
         }
         return isComplete;
     }
 
-    private void apply(Sent sent, News answer, boolean isComplete, long nowNanos) {
+    private void apply(Sent sent, PollResponse answer, boolean isComplete, long nowNanos) {
         var shared = sent.lease();
         var named = Set.copyOf(shared == null ? sent.caches() : List.of());
-        boolean hasNews = reader.apply(
+        boolean hasChanges = reader.apply(
                 answer,
                 cache -> isComplete && (shared == null ? named.contains(cache) : cache.lease == shared),
                 isComplete && (shared != null || lease == null));
-        news += hasNews && shared != null ? 1 : 0;
+        news += hasChanges && shared != null ? 1 : 0;
         if (shared == null) {
             for (var cache : sent.caches()) {
                 reader.applyIfClosed(cache, answer);
@@ -303,7 +303,7 @@ final class SubscriberState {
             }
         } else if (isComplete) {
             shared.position = shared.position.max(answer.position());
-            confirmedNews = Math.max(confirmedNews, sent.news());
+            confirmedChanges = Math.max(confirmedChanges, sent.news());
         }
         advance();
         if (shared != null && isComplete && answer.recovery() == 0 && reader.recovery() == 0) {
@@ -326,7 +326,7 @@ final class SubscriberState {
 
     /** Raises the stamp for a cache's loads. Call it after all caches have applied a change, because a load can read their values. */
     void advance(LocalCache cache) {
-        cache.cursor.stamp = Math.max(cache.cursor.stamp, reader.stampAt(NewsReader.positionOf(cache)));
+        cache.cursor.stamp = Math.max(cache.cursor.stamp, reader.stampAt(PollReader.positionOf(cache)));
         advance();
     }
 
@@ -345,12 +345,12 @@ final class SubscriberState {
 
     // Justification: two requests can be equal, but each has its own answer.
     @SuppressWarnings("ReferenceEquality")
-    private void schedule(Sent sent, boolean hasFailed, boolean isComplete, boolean hasNews, long nowNanos) {
+    private void schedule(Sent sent, boolean hasFailed, boolean isComplete, boolean hasChanges, long nowNanos) {
         if (lease == null) {
             return;
         }
-        // If a renewal brings the news, the waiting request is probably stuck.
-        if (sent == waiting || (hasNews && (waiting == null || sent.listen().renews()))) {
+        // If a renewal brings the invalidations, the waiting request is probably stuck.
+        if (sent == waiting || (hasChanges && (waiting == null || sent.listen().renews()))) {
             waiting = null;
             boolean isAhead = isComplete && !lease.position.equals(sent.listen().seen());
             waitAtNanos = isAhead ? nowNanos : sent.atNanos() + PAUSE_NANOS;
@@ -368,10 +368,10 @@ final class SubscriberState {
     /** Without an unconfirmed invalidation, no writer has waited for this client. */
     private void dismissed(long nowNanos) {
         leave();
-        if (news > confirmedNews && backoff.isLate(LEASE_NANOS, nowNanos)) {
+        if (news > confirmedChanges && backoff.isLate(LEASE_NANOS, nowNanos)) {
             pauseEndNanos = backoff.pause(nowNanos);
         }
-        confirmedNews = news;
+        confirmedChanges = news;
     }
 
     /** Returns the time until the next request is due, or {@link #NEVER}. */

@@ -75,19 +75,19 @@ public final class Subscription implements AutoCloseable {
     }
 
     /** Returns whether evictions go as notices, as far as this instance knows. */
-    boolean isDirect() {
-        return cache.cursor.mode == CacheCursor.Mode.DIRECT;
+    boolean isRelayed() {
+        return cache.cursor.mode == CacheCursor.Mode.RELAYED;
     }
 
     /** Returns whether evictions certainly go through the log. */
     boolean isLogged() {
-        return cache.cursor.mode == CacheCursor.Mode.LOGGED || !all.subscriber.state().isRelayed;
+        return cache.cursor.mode == CacheCursor.Mode.LOGGED || !all.subscriber.state().hasNotices;
     }
 
     /** Applies all invalidations up to now, for a call without a lease. Completes with whether that call may use the values. */
     CompletionStage<Boolean> validate() {
         var asking = all.subscriber.state();
-        return (asking.isRelayed ? catchUpAfterOpening() : opening.whenOpen(() -> all.catchUp.of(cache)))
+        return (asking.hasNotices ? catchUpAfterOpening() : opening.whenOpen(() -> all.catchUp.of(cache)))
                 .thenCompose(proof -> isClosed()
                         ? opening.reopen().thenCompose(open -> all.catchUp.of(cache))
                         : CompletableFuture.completedFuture(proof))
@@ -123,9 +123,9 @@ public final class Subscription implements AutoCloseable {
         return cache.cursor.mode == CacheCursor.Mode.CLOSED;
     }
 
-    /** Completes when {@link #isDirect} is current. Fails only in an outage: a writer that may not read evicts through the log. */
+    /** Completes when {@link #isRelayed} is current. Fails only in an outage: a writer that may not read evicts through the log. */
     CompletionStage<Boolean> whenRouted() {
-        return cache.isLeased(connection.nanoTime()) || !all.subscriber.state().isRelayed
+        return cache.isLeased(connection.nanoTime()) || !all.subscriber.state().hasNotices
                 ? DONE
                 : validate()
                         .exceptionallyCompose(failure ->
@@ -133,22 +133,22 @@ public final class Subscription implements AutoCloseable {
     }
 
     /**
-     * Sends an eviction as a notice if the cache is direct, and otherwise through the log.
+     * Sends an eviction as a notice if the cache is relayed, and otherwise through the log.
      *
      * @param noticed gets the change's {@link OwnChange#stamp}
      */
     <T> CompletionStage<T> evict(OwnChange change, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
         Supplier<CompletionStage<T>> asNotice = () -> {
             all.notifier.evict(change);
-            return change.isNoticed.thenCompose(isNoticed ->
-                    isNoticed ? CompletableFuture.completedFuture(noticed.apply(change.stamp())) : throughLog.get());
+            return change.wasRelayed.thenCompose(wasRelayed ->
+                    wasRelayed ? CompletableFuture.completedFuture(noticed.apply(change.stamp())) : throughLog.get());
         };
         if (all.notifier.isCollecting()) {
             return asNotice.get();
         }
         return connection.atomicStep() != null
                 ? throughLog.get()
-                : inTurn(() -> isDirect() ? asNotice.get() : throughLog.get());
+                : inTurn(() -> isRelayed() ? asNotice.get() : throughLog.get());
     }
 
     /** Starts the evictions in the order of their calls. Otherwise a put could undo the eviction that follows it. */

@@ -14,7 +14,7 @@ import io.concord.cache.statistics.CacheActivity;
 import io.concord.cache.near.LocalCopies;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.ResultStore;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.Scope;
 import java.lang.reflect.Type;
 import java.util.List;

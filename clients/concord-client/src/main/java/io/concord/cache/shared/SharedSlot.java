@@ -21,7 +21,7 @@ import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.LoadOwner;
 import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.Scope;
 import java.lang.reflect.Type;
 import java.util.Set;
@@ -38,7 +38,7 @@ record SharedSlot(
         Object key,
         Key name,
         Caller caller,
-        @Nullable Type resultType) implements Slot {
+        @Nullable Type resultType) implements EntrySlot {
     @Override
     public Scope scope() {
         return new Scope.One(name);

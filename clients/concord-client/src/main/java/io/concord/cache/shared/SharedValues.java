@@ -8,7 +8,7 @@ import io.concord.cache.operation.NearReads;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.ResultStore.FillResult;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -50,12 +50,12 @@ public final class SharedValues implements ValueStore {
     private boolean skipsCopies(CallContext call) { return near.isBounded() && call.isLoading(); }
 
     @Override
-    public Slot slot(Object key, Caller caller, CallContext call) {
+    public EntrySlot slot(Object key, Caller caller, CallContext call) {
         return new SharedSlot(entries, key, entries.nameOfResult(key), caller, call.resultType());
     }
 
     @Override
-    public Slot slotToRead(Object key, Caller caller, CallContext call) {
+    public EntrySlot slotToRead(Object key, Caller caller, CallContext call) {
         var slot = slot(key, caller, call);
         if (skipsCopies(call) && slot.scope() instanceof Scope.One one) { near.invalidate(one.name()); }
         return slot;
@@ -63,29 +63,29 @@ public final class SharedValues implements ValueStore {
 
     /** The caller relies on an entry, so the rules of JCache for keys apply. */
     @Override
-    public Slot slotToCreate(Object key, Caller caller, CallContext call) {
+    public EntrySlot slotToCreate(Object key, Caller caller, CallContext call) {
         entries.requireOpen();
         return new SharedSlot(entries, key, entries.name(key), caller, call.resultType());
     }
 
     @Override
-    public List<Key> aliases(Slot slot) { return entries.aliases(slot.key()); }
+    public List<Key> aliases(EntrySlot slot) { return entries.aliases(slot.key()); }
 
     @Override
     public CompletionStage<Boolean> removeAlias(Object key, Key alias) { return entries.remove(key, alias); }
 
     @Override
-    public CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags) {
+    public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags) {
         return create(slot, value, tags, entries.background());
     }
 
-    private CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags, Call<Object, Object> call) {
+    private CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags, Call<Object, Object> call) {
         entries.requireOpen();
         return new Conditions<>(call).putIfAbsent(entries.stored(slot.key()), value, Tags.of(tags)).thenCompose(done ->
                 done ? CompletableFuture.completedFuture(new FillResult(true, null)) : existing(slot, value, tags));
     }
 
-    private CompletionStage<FillResult> existing(Slot slot, Object value, Set<String> tags) {
+    private CompletionStage<FillResult> existing(EntrySlot slot, Object value, Set<String> tags) {
         var strict = entries.background();
         return slot.read()
                 .thenCompose(read -> read.value() == null ? create(slot, value, tags) : CompletableFuture.completedFuture(new FillResult(false, read.value())))
@@ -95,7 +95,7 @@ public final class SharedValues implements ValueStore {
     }
 
     @Override
-    public Object keyForLoad(Slot slot) {
+    public Object keyForLoad(EntrySlot slot) {
         return slot.scope() instanceof Scope.One one ? snapshots.forLoad(slot.key(), one.name()) : slot.key();
     }
 

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the evictions of a manager's direct caches as notices, which need no commit. No method blocks. */
+/** Sends the evictions of a manager's relayed caches as notices, which need no commit. No method blocks. */
 public interface Relay {
     /** For more keys of a cache in one notice, the other instances drop all. */
     int KEYS_MAX = 4_096;
 
     /** Tells the leader the changes that follow a commit, until {@link #atomically} ends the announcement. */
-    Announcement announce(List<Expected> changes);
+    Announcement announce(List<PlannedEviction> changes);
 
     /** Like {@link #announce}, but the announcement has arrived only when no instance has or stores these entries. */
-    Announcement block(List<Expected> changes);
+    Announcement block(List<PlannedEviction> changes);
 
     /** Like {@link #block}, before a commit. A busy writer does not wait for the instances again after that commit. */
-    Announcement blockForCommit(List<Expected> changes);
+    Announcement blockForCommit(List<PlannedEviction> changes);
 
     /**
      * Runs a step, and sends its evictions as one notice. That ends the announcements.
@@ -38,7 +38,7 @@ public interface Relay {
      *
      * @param isCertain if false, the entries stay in use. They are evicted only if this instance dies before the end
      */
-    record Expected(Store store, Scope scope, boolean isCertain) {}
+    record PlannedEviction(Store store, Scope scope, boolean isCertain) {}
 
     /** The open announcement of one call or transaction. */
     interface Announcement {

@@ -101,7 +101,7 @@ public interface ResultStore extends Relay.Store {
     CompletionStage<?> discard(Scope scope);
 
     /** One entry, as one call uses it. */
-    interface Slot {
+    interface EntrySlot {
         /** Returns the key as the application knows it. */
         Object key();
 

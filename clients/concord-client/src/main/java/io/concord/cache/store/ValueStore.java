@@ -1,7 +1,7 @@
 package io.concord.cache.store;
 
 import io.concord.cache.store.ResultStore.FillResult;
-import io.concord.cache.store.ResultStore.Slot;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CallContext;
 import java.util.List;
@@ -20,27 +20,27 @@ public interface ValueStore {
     @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent);
 
     /** @throws io.concord.jcache.api.UnsupportedKeyException if the key cannot have a value here */
-    Slot slot(Object key, Caller caller, CallContext call);
+    EntrySlot slot(Object key, Caller caller, CallContext call);
 
-    default Slot slotToRead(Object key, Caller caller, CallContext call) { return slot(key, caller, call); }
+    default EntrySlot slotToRead(Object key, Caller caller, CallContext call) { return slot(key, caller, call); }
 
     /** Returns the slot for a direct put of this value. */
-    default Slot slotToPut(Object key, Object value, Caller caller, CallContext call) { return slot(key, caller, call); }
+    default EntrySlot slotToPut(Object key, Object value, Caller caller, CallContext call) { return slot(key, caller, call); }
 
     /** Returns the slot for {@link #create}. */
-    default Slot slotToCreate(Object key, Caller caller, CallContext call) { return slot(key, caller, call); }
+    default EntrySlot slotToCreate(Object key, Caller caller, CallContext call) { return slot(key, caller, call); }
 
     /** Returns the other names under which equal keys are cached. */
-    List<Key> aliases(Slot slot);
+    List<Key> aliases(EntrySlot slot);
 
     /** Removes the entry that a key has under another name. Completes with whether there was one. */
     CompletionStage<Boolean> removeAlias(Object key, Key alias);
 
     /** Stores the value unless the slot has one. */
-    CompletionStage<FillResult> create(Slot slot, Object value, Set<String> tags);
+    CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags);
 
     /** Returns the key of a slot in a form that the loader cannot change. */
-    default Object keyForLoad(Slot slot) { return slot.key(); }
+    default Object keyForLoad(EntrySlot slot) { return slot.key(); }
 
     /** See {@link io.concord.jcache.api.CachedResults#snapshotKey}. */
     Supplier<@Nullable Object> snapshotKey(Object key);

@@ -89,7 +89,7 @@ final class RegionCache {
     }
 
     /** Returns whether announcements take the place of marks. May wait for the cluster, and throws as the policy says. */
-    boolean isDirect(String consequence) {
+    boolean isRelayed(String consequence) {
         var local = local();
         if (local != null && !local.isLeased() && !policy.isOffline()) {
             policy.await(local.whenRouted(), consequence);
@@ -349,7 +349,7 @@ final class RegionCache {
         }
     }
 
-    /** Only earlier clients read a timestamp, and a direct cache has none of those. */
+    /** Only earlier clients read a timestamp, and a relayed cache has none of those. */
     List<CacheChange> timestamps(Object table, long timestamp) {
         return names(table).stream()
                 .map(name -> CacheChange.noting(

@@ -64,7 +64,7 @@ final class RegionChanges {
     CompletableFuture<?> beforeCommit(ChangeSet set) {
         var old = keys().filter(key -> hasAll() || !row(key).isInsert).toList();
         var changes = new ArrayList<CacheChange>();
-        boolean isDirect = !old.isEmpty() && region.isDirect(RegionPolicy.NOT_EVICTED);
+        boolean isRelayed = !old.isEmpty() && region.isRelayed(RegionPolicy.NOT_EVICTED);
         if (old.isEmpty() || region.policy.isOffline() || isSent) {
             return CompletableFuture.completedFuture(false);
         }
@@ -74,7 +74,7 @@ final class RegionChanges {
             long stamp = row(key).clearedOnConflict.isEmpty() ? Put.ANY_TIME : row(key).stamp;
             changes.addAll(changesOf(key, stamp, SimpleTimestamper.timeOut()));
         }
-        if (!isDirect) {
+        if (!isRelayed) {
             changes.add(markOf(old));
         }
         changes.forEach(set::add);

@@ -35,8 +35,8 @@ class LocalSimulationTest {
         LEVEL_4,
         /** An instance with shared values keeps the caches in the log. */
         LOGGED,
-        DIRECT,
-        /** Like {@link #DIRECT}, and each load is a put. */
+        RELAYED,
+        /** Like {@link #RELAYED}, and each load is a put. */
         BY_HAND,
         /** An instance with shared values starts later. */
         LEAVING
@@ -136,7 +136,7 @@ class LocalSimulationTest {
         var shared = application.new Instance(Values.SHARED, safeguards);
         long sharedFrom = switch (setup) {
             case LEVEL_4, LOGGED -> 0;
-            case DIRECT, BY_HAND -> Long.MAX_VALUE;
+            case RELAYED, BY_HAND -> Long.MAX_VALUE;
             case LEAVING -> world.random.nextInt(8_000);
         };
         var kinds = List.of(Change.values()).subList(0, setup == Setup.LEVEL_4 ? 5 : Change.values().length);

@@ -40,7 +40,7 @@ class NoticeSimulationTest {
                 rule(Bug.NEWCOMER_KEEPS_VALUES, Stage::readerMissesATerm),
                 rule(Bug.REMOVED_KEEPS_VALUES, Stage::readerMissesATerm),
                 rule(SubscriberSafeguard.ONLY_NEWER_ANSWERS, Stage::answersOvertakeEachOther),
-                rule(SubscriberSafeguard.LATE_NEWS_DROP_PUTS, Stage::putOvertakesTheLog),
+                rule(SubscriberSafeguard.LATE_ANSWERS_DROP_PUTS, Stage::putOvertakesTheLog),
                 rule(Bug.SHARED_WITHOUT_WAIT, Stage::sharedValuesBeginAtTheNewLeader),
                 rule(Bug.SHARED_ENTRY_IN_DIRECT_CACHE, Stage::sharedValuesBegin),
                 rule(Bug.SHARED_WITHOUT_CLEAR, Stage::sharedLoadOutlastsANotice));
@@ -302,7 +302,7 @@ class NoticeSimulationTest {
             writer.change(row, Change.EVICT);
         }
 
-        /** The instance with shared values has been quiet for so long that the cache is direct again. */
+        /** The instance with shared values has been quiet for so long that the cache is relayed again. */
         void sharedLoadOutlastsANotice() {
             var shared = application.new Instance(Values.SHARED, ALL);
             shared.change(row, Change.EVICT);

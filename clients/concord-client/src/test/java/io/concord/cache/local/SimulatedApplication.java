@@ -68,7 +68,7 @@ final class SimulatedApplication {
         CLEAR,
         EVICT_TAG,
         TRANSACTION,
-        /** Its writer commits so often that it has a standing will, or that its block replaces the notice. */
+        /** Its writer commits so often that it has a shared announcement, or that its block replaces the notice. */
         BUSY_TRANSACTION
     }
 

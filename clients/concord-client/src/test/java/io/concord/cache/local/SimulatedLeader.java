@@ -1,6 +1,6 @@
 package io.concord.cache.local;
 
-import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
@@ -8,7 +8,7 @@ import io.concord.core.operation.Position;
 import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOperation.Notify;
 import io.concord.core.protocol.batch.BatchOperation.ToLeader;
-import io.concord.core.protocol.batch.BatchOutcome.News;
+import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
 import io.concord.core.relay.NoticeBoard;
 import io.concord.core.state.Dismissals.Heard;
 import io.concord.core.state.Subscriptions;
@@ -60,14 +60,14 @@ final class SimulatedLeader {
         if (request instanceof Notify notify
                 && notify.term() != board.term()
                 && world.has(Bug.ANSWER_OF_OTHER_TERM_COUNTS)) {
-            answer.accept(new News(0, listen.seen(), true, 0, List.of(), Invalidated.NOTHING));
+            answer.accept(new PollResponse(0, listen.seen(), true, 0, List.of(), Invalidated.NOTHING));
         } else if (request instanceof Notify notify) {
             post(notify, ended);
         } else if (listen.renews()) {
             board.served(world.now);
             ended.run();
         } else {
-            members.await(() -> board.hasNews(listen, view), ended, ended);
+            members.await(() -> board.hasChanges(listen, view), ended, ended);
         }
         members.wake();
     }
@@ -104,10 +104,10 @@ final class SimulatedLeader {
         return board.answer(nothing, SimulatedMembers.AUTHOR, view).position().number();
     }
 
-    private News news(Listen request) {
+    private PollResponse news(Listen request) {
         var real = board.answer(request, SimulatedMembers.AUTHOR, view);
         boolean isNewTerm = request.seen().term() != board.term() && request.subscriber() != 0;
-        return new News(
+        return new PollResponse(
                 real.revision(),
                 real.position(),
                 real.active() || (isNewTerm && world.has(Bug.REMOVED_KEEPS_VALUES)),
@@ -116,16 +116,16 @@ final class SimulatedLeader {
                 real.tags());
     }
 
-    private CacheNews withBugs(CacheNews real) {
+    private PolledCache withBugs(PolledCache real) {
         var noticed = real.noticed();
         var slots = noticed.slots().stream()
                 .filter(slot -> !(world.has(Bug.STORE_LOAD_FROM_BLOCKED_TIME) && numbersOfEnds.contains(slot.stamp())))
                 .toList();
         boolean keeps =
                 noticed.all() == 1 && (world.has(Bug.NEWCOMER_KEEPS_VALUES) || world.has(Bug.REMOVED_KEEPS_VALUES));
-        return new CacheNews(
+        return new PolledCache(
                 real.namespace(),
-                real.direct() || world.has(Bug.SHARED_ENTRY_IN_DIRECT_CACHE),
+                real.relayed() || world.has(Bug.SHARED_ENTRY_IN_DIRECT_CACHE),
                 real.logged(),
                 new Invalidated(keeps ? 0 : noticed.all(), slots),
                 world.has(Bug.STORE_WHILE_ANNOUNCED) ? Invalidated.NOTHING : real.open());

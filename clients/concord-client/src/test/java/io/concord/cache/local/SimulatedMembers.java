@@ -174,12 +174,12 @@ final class SimulatedMembers {
             return lastDeletes.compute(
                     write.operation(), (delete, last) -> last == null || mayAnswer(leader, last) ? apply(write) : last);
         }
-        if (world.has(Bug.REUSE_ID) && write.operation() instanceof Subscribe farewell && farewell.leaves()) {
-            // With one id, a late farewell also ends the client's next subscription.
+        if (world.has(Bug.REUSE_ID) && write.operation() instanceof Subscribe unsubscription && unsubscription.leaves()) {
+            // With one id, a late unsubscription also ends the client's next subscription.
             leader.view
                     .subscriptions()
                     .all()
-                    .forEach(one -> apply(command(new Subscribe(one.id(), farewell.client(), List.of()), 0)));
+                    .forEach(one -> apply(command(new Subscribe(one.id(), unsubscription.client(), List.of()), 0)));
         }
         return apply(write);
     }

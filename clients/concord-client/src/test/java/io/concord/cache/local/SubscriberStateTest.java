@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class SubscriberStateTest {
     private final Set<SubscriberSafeguard> all = EnumSet.allOf(SubscriberSafeguard.class);
     private final World world = new World(1, Bug.NONE);
-    private final NewsReader reader =
-            new NewsReader(new SimulatedConnection(world, new SimulatedMembers(world, FormatLevel.FOURTH)), all);
+    private final PollReader reader =
+            new PollReader(new SimulatedConnection(world, new SimulatedMembers(world, FormatLevel.FOURTH)), all);
     private final SubscriberState state = new SubscriberState("shop", false, reader, all, 0);
     private final LocalCache prices = reader.open(new Namespace("prices"), 10);
 
@@ -34,7 +34,7 @@ class SubscriberStateTest {
             renew(second, true);
         }
 
-        assertThat(state.nextFarewell()).isEqualTo(new Subscribe(7, "shop", List.of()));
+        assertThat(state.nextUnsubscription()).isEqualTo(new Subscribe(7, "shop", List.of()));
         assertThat(state.waitNanos(nanos(400))).isEqualTo(SubscriberState.NEVER);
     }
 

@@ -136,8 +136,8 @@ public class EvictionResource extends StoreResource {
             return operation;
         }
         var cache = delete.at().namespace();
-        // A stand-in would miss a shared entry that is stored meanwhile. A direct cache gets none.
-        if (view.subscriptions().isDirect(cache)
+        // A stand-in would miss a shared entry that is stored meanwhile. A relayed cache gets none.
+        if (view.subscriptions().isRelayed(cache)
                 ? !LocalInstances.mayBePrivate(cache, view, reports)
                 : reports.users(cache).stream().noneMatch(user -> user.cache().isPrivate())) {
             return operation;

@@ -168,9 +168,9 @@ final class NodeNotices implements Relay {
             readers.requireRoom("a notice");
             leads = readers.until(
                             () -> board != led
-                                    || led.hasNews(listen, log.localView().subscriptions()),
+                                    || led.hasChanges(listen, log.localView().subscriptions()),
                             deadline.remainingMillis() / 2)
-                    .thenApply(hasNews -> true);
+                    .thenApply(hasChanges -> true);
         }
         return leads.thenApply(still -> still && board == led
                 ? Optional.of(led.answer(listen, author, log.localView().subscriptions()))

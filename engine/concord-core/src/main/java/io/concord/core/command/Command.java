@@ -137,7 +137,7 @@ public sealed interface Command {
         }
     }
 
-    /** Lets caches be shared that are direct no more. All their subscribers have confirmed the stamp, or are removed. */
+    /** Lets caches be shared that are relayed no more. All their subscribers have confirmed the stamp, or are removed. */
     record Share(long timeMillis, long stamp) implements Command {
         public Share {
             Limits.requireTime(timeMillis);

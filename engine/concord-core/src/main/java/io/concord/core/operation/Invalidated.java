@@ -18,7 +18,7 @@ public record Invalidated(long all, List<Slot> slots, long maxAgeMillis) {
     /** The fingerprint that each change of the maximum age invalidates. */
     public static final int MAX_AGE_SET = 2;
 
-    /** The fingerprint that is invalidated when a cache becomes direct, and when that ends. */
+    /** The fingerprint that is invalidated when a cache becomes relayed, and when that ends. */
     public static final int MODE_SET = 3;
 
     public Invalidated {

@@ -9,9 +9,9 @@ import java.util.List;
  * <p>An <i>announcement</i> precedes a commit. Instances store none of its keys until it ends, and then drop them again.
  *
  * @param announcement the writer's number for an announcement; {@link #PLAIN} for any other notice
- * @param will of an announcement: the leader evicts these only if the writer dies before the end
+ * @param onCrash of an announcement: the leader evicts these only if the writer dies before the end
  */
-public record Notice(long announcement, List<Part> evicted, List<Part> will) {
+public record Notice(long announcement, List<Part> evicted, List<Part> onCrash) {
     public static final long PLAIN = 0;
 
     /** An announcement that its writer does not end expires after this time. */
@@ -19,7 +19,7 @@ public record Notice(long announcement, List<Part> evicted, List<Part> will) {
 
     public Notice {
         evicted = List.copyOf(evicted);
-        will = List.copyOf(will);
+        onCrash = List.copyOf(onCrash);
     }
 
     /**

@@ -2,14 +2,14 @@ package io.concord.core.relay;
 
 import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Position;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOperation.Notify;
-import io.concord.core.protocol.batch.BatchOutcome.News;
+import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
 import io.concord.core.relay.OpenAnnouncements.Life;
 import io.concord.core.state.Dismissals;
 import io.concord.core.state.Subscriber;
@@ -255,7 +255,7 @@ public final class NoticeBoard {
     }
 
     /** Returns whether a waiting request must be answered. */
-    public synchronized boolean hasNews(Listen request, Subscriptions view) {
+    public synchronized boolean hasChanges(Listen request, Subscriptions view) {
         var reader = readers.get(request.subscriber());
         long due = Math.max(Journal.EARLIER, Math.max(recoveryNumber, reader == null ? 0 : reader.due));
         return due > request.seen().numberIn(term)
@@ -266,7 +266,7 @@ public final class NoticeBoard {
     }
 
     /** Answers a request, with the newest view of this member. */
-    public synchronized News answer(Listen request, Author author, Subscriptions view) {
+    public synchronized PollResponse answer(Listen request, Author author, Subscriptions view) {
         var subscriber = view.find(request, author);
         boolean isActive = subscriber.filter(known -> !known.suspended()).isPresent();
         var named = request.subscriber() == Subscribe.JOIN ? request.namespaces() : List.<Namespace>of();
@@ -282,17 +282,17 @@ public final class NoticeBoard {
                 known -> listed.addAll(view.changed(known, request.seen().stamp())));
 
         var open = announcements.of(listed, reader);
-        var news = new ArrayList<CacheNews>();
+        var news = new ArrayList<PolledCache>();
         view.logged(
                 listed,
                 request.seen().stamp(),
-                (cache, logged) -> news.add(new CacheNews(
+                (cache, logged) -> news.add(new PolledCache(
                         cache,
-                        view.isDirect(cache),
+                        view.isRelayed(cache),
                         logged,
                         noticed.getOrDefault(cache, Invalidated.NOTHING),
                         open.getOrDefault(cache, Invalidated.NOTHING))));
-        return new News(
+        return new PollResponse(
                 view.revision(),
                 new Position(view.stamp(), term, journal.number()),
                 isActive,

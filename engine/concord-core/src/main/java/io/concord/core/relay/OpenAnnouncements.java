@@ -19,7 +19,7 @@ final class OpenAnnouncements {
 
     private static final int SLOTS_MAX = Subscriptions.SLOTS_MAX / 2;
 
-    /** The state of a writer's subscriber. Each step towards the end executes the will, because a commit may still have been under way. */
+    /** The state of a writer's subscriber. Each step towards the end applies the evictions on crash, because a commit may still have been under way. */
     enum Life {
         ACTIVE,
         SUSPENDED,
@@ -38,7 +38,7 @@ final class OpenAnnouncements {
     private int size;
 
     private static int sizeOf(Notice notice) {
-        return Journal.sizeOf(notice.evicted()) + Journal.sizeOf(notice.will());
+        return Journal.sizeOf(notice.evicted()) + Journal.sizeOf(notice.onCrash());
     }
 
     boolean isEmpty() {
@@ -67,7 +67,7 @@ final class OpenAnnouncements {
         return ended == null ? List.of() : ended.notice().evicted();
     }
 
-    /** Ends the announcements that have expired. Returns their keys, and those of the wills that are due. */
+    /** Ends the announcements that have expired. Returns their keys, and the evictions on crash that are due. */
     List<Notice.Part> due(Function<Writer, Life> lives, long nowMillis) {
         var parts = new ArrayList<Notice.Part>();
         for (var each = open.entrySet().iterator(); each.hasNext(); ) {
@@ -76,11 +76,11 @@ final class OpenAnnouncements {
             var life = lives.apply(entry.getKey().writer());
             if (nowMillis - one.sinceMillis() >= Notice.OPEN_MILLIS_MAX) {
                 parts.addAll(one.notice().evicted());
-                parts.addAll(one.notice().will());
+                parts.addAll(one.notice().onCrash());
                 size -= one.size();
                 each.remove();
             } else if (life != one.writer()) {
-                parts.addAll(life == Life.ACTIVE ? List.of() : one.notice().will());
+                parts.addAll(life == Life.ACTIVE ? List.of() : one.notice().onCrash());
                 entry.setValue(new Open(one.notice(), one.number(), one.sinceMillis(), life));
             }
         }

@@ -4,10 +4,10 @@ import io.concord.core.model.Namespace;
 import java.util.Objects;
 
 /**
- * Tells how the writers of each cache evict. A cache is <i>direct</i> while all its values are local, and all its users know
- * notices. It is <i>leaving</i> until its writers know that it is direct no more. Any other cache is <i>logged</i>. Immutable.
+ * Tells how the writers of each cache evict. A cache is <i>relayed</i> while all its values are local, and all its users know
+ * notices. It is <i>leaving</i> until its writers know that it is relayed no more. Any other cache is <i>logged</i>. Immutable.
  *
- * @param unlogged the stamp at which a cache began leaving, or {@link #DIRECT}
+ * @param unlogged the stamp at which a cache began leaving, or {@link #RELAYED}
  * @param leaving the leaving caches by that stamp
  * @param sharedMillis the cluster's time at the last use that needs the log
  * @param closedStamp the stamp at which a cache was last forgotten. A namespace that does not exist has had no change since
@@ -20,7 +20,7 @@ record CacheModes(
     /** The modes of a cluster below format level 5. */
     static final CacheModes OFF = since(0);
 
-    private static final long DIRECT = 0;
+    private static final long RELAYED = 0;
     private static final long QUIET_MILLIS = 60_000;
 
     /** Keeps most fills from changing the modes. */
@@ -38,8 +38,8 @@ record CacheModes(
         return unlogged.get(cache) == null;
     }
 
-    boolean isDirect(Namespace cache) {
-        return Objects.equals(unlogged.get(cache), DIRECT);
+    boolean isRelayed(Namespace cache) {
+        return Objects.equals(unlogged.get(cache), RELAYED);
     }
 
     boolean wasSharedLately(Namespace cache, long nowMillis) {
@@ -54,15 +54,15 @@ record CacheModes(
                 : new CacheModes(unlogged, leaving, sharedMillis.put(cache, nowMillis), closedStamp);
     }
 
-    CacheModes direct(Namespace cache) {
-        return unlogged(cache, DIRECT);
+    CacheModes relayed(Namespace cache) {
+        return unlogged(cache, RELAYED);
     }
 
     /** See {@link #unlogged()}. */
     CacheModes unlogged(Namespace cache, long stamp) {
         return new CacheModes(
                 unlogged.put(cache, stamp),
-                stamp == DIRECT ? leaving : leaving.put(stamp, cache),
+                stamp == RELAYED ? leaving : leaving.put(stamp, cache),
                 sharedMillis,
                 closedStamp);
     }

@@ -77,9 +77,9 @@ final class DraftInvalidations {
         return unlogged;
     }
 
-    /** Ends the direct mode of a cache. The writers among its subscribers must confirm that, before it can be shared. */
+    /** Ends the relayed mode of a cache. The writers among its subscribers must confirm that, before it can be shared. */
     void leave(Namespace namespace) {
-        if (current.modes().isDirect(namespace)) {
+        if (current.modes().isRelayed(namespace)) {
             ofMode(namespace);
             replace(current.modes().unlogged(namespace, current.stamp()).shared(namespace, timeMillis));
             if (!current.subscribers().has(namespace)) {

@@ -76,11 +76,11 @@ record Invalidations(
         return covers(namespace) ? this : with(namespace, InvalidationTable.at(stamp + 1));
     }
 
-    /** Begins to cover a namespace that does not exist, as a direct cache. Loads that began earlier stay valid. */
+    /** Begins to cover a namespace that does not exist, as a relayed cache. Loads that began earlier stay valid. */
     Invalidations openedUnused(Namespace namespace) {
         var table = InvalidationTable.at(modes.closedStamp());
         return new Invalidations(
-                stamp, caches.put(namespace, table), everywhere, subscribers, modes.direct(namespace), byNewest);
+                stamp, caches.put(namespace, table), everywhere, subscribers, modes.relayed(namespace), byNewest);
     }
 
     /** Refuses the running loads of the caches that are not open yet. */

@@ -19,7 +19,7 @@ final class ModeApplier {
         this.invalidations = draft.entries().invalidations();
     }
 
-    /** Makes a cache direct if only clients that know notices have used it for a while. */
+    /** Makes a cache relayed if only clients that know notices have used it for a while. */
     void enterIfUnshared(Namespace cache) {
         var now = invalidations.current();
         if (now.modes().areOn()
@@ -28,7 +28,7 @@ final class ModeApplier {
                 && !now.modes().wasSharedLately(cache, draft.moment().timeMillis())
                 && hasNoEntries(cache)
                 && now.subscribers().areRelayed(cache)) {
-            invalidations.replace(now.modes().direct(cache));
+            invalidations.replace(now.modes().relayed(cache));
             invalidations.ofMode(cache);
         }
     }

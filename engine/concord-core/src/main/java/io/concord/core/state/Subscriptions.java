@@ -81,8 +81,8 @@ public final class Subscriptions {
     }
 
     /** Returns whether the writers of a cache may evict with notices. */
-    public boolean isDirect(Namespace cache) {
-        return invalidations.modes().isDirect(cache);
+    public boolean isRelayed(Namespace cache) {
+        return invalidations.modes().isRelayed(cache);
     }
 
     /** Passes on the log's invalidations of each cache after a stamp. */

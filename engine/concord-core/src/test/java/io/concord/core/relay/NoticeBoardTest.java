@@ -7,7 +7,7 @@ import io.concord.core.command.Command;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
@@ -15,7 +15,7 @@ import io.concord.core.operation.Position;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOperation.Notify;
-import io.concord.core.protocol.batch.BatchOutcome.News;
+import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
 import io.concord.core.state.Dismissals;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.Subscriptions;
@@ -63,14 +63,14 @@ class NoticeBoardTest {
         }
 
         /** Confirms the last answer, and takes the next. */
-        News read() {
+        PollResponse read() {
             board.heard(listen(), Samples.ALICE, now);
             var news = board.answer(listen(), Samples.ALICE, view());
             seen = news.position();
             return news;
         }
 
-        CacheNews readCache() {
+        PolledCache readCache() {
             return read().caches().get(0);
         }
 
@@ -95,8 +95,8 @@ class NoticeBoardTest {
 
         var posted = writer.post(EVICTION);
 
-        assertThat(List.of(writer, stranger)).noneMatch(client -> board.hasNews(client.listen(), view()));
-        assertThat(board.hasNews(reader.listen(), view())).isTrue();
+        assertThat(List.of(writer, stranger)).noneMatch(client -> board.hasChanges(client.listen(), view()));
+        assertThat(board.hasChanges(reader.listen(), view())).isTrue();
         assertThat(keys(reader.readCache().noticed())).containsExactly(TEA);
         assertThat(board.isConfirmed(posted)).isFalse();
         assertThat(reader.read().caches()).isEmpty();
@@ -134,7 +134,7 @@ class NoticeBoardTest {
     }
 
     @Test
-    void a_will_is_executed_at_each_step_of_its_writers_death() {
+    void an_eviction_on_crash_is_applied_at_each_step_of_its_writers_death() {
         writer.post(new Notice(5, List.of(), OF_TEA));
         run(500);
         assertThat(reader.read().caches()).isEmpty();

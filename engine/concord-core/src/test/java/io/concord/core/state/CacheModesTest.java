@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A cache is direct only while all of its users take notices. */
+/** A cache is relayed only while all of its users take notices. */
 class CacheModesTest {
     private static final DataOperation.Put TEA = InvalidationsTest.put("s:tea");
     private static final Namespace PRICES = TEA.at().namespace();
@@ -55,11 +55,11 @@ class CacheModesTest {
     @MethodSource("sharedUses")
     void a_shared_use_waits_until_the_writers_know_of_it(Operation use) {
         long before = store.view().stamp();
-        assertThat(subscriptions().isDirect(PRICES)).isTrue();
+        assertThat(subscriptions().isRelayed(PRICES)).isTrue();
 
         assertThat(store.apply(use)).isInstanceOf(Refusal.Recalling.class);
 
-        assertThat(subscriptions().isDirect(PRICES)).isFalse();
+        assertThat(subscriptions().isRelayed(PRICES)).isFalse();
         assertThat(store.view().get(TEA.at())).isEmpty();
         assertThat(subscriptions().dueShare(subscriber -> before)).isEmpty();
         assertThat(store.apply(use)).isInstanceOf(Refusal.Recalling.class);
@@ -79,26 +79,26 @@ class CacheModesTest {
     }
 
     @Test
-    void a_released_client_finds_a_direct_cache_closed() {
+    void a_released_client_finds_a_relayed_cache_closed() {
         var request = new BatchOperation.Changes(Subscribe.JOIN, "old", 0, List.of(PRICES), true);
 
         assertThat(subscriptions().changes(request, Samples.ALICE).caches()).allMatch(Invalidated::isClosed);
     }
 
     @Test
-    void a_cache_is_direct_again_when_it_has_been_empty_and_unshared_for_a_minute() {
+    void a_cache_is_relayed_again_when_it_has_been_empty_and_unshared_for_a_minute() {
         store.apply(OPEN);
         finishLeaving();
         store.apply(CLEAR);
-        assertThat(subscriptions().isDirect(PRICES)).isFalse();
+        assertThat(subscriptions().isRelayed(PRICES)).isFalse();
         store.apply(TEA);
         keyspace.apply(61_000, new Command.Tick(0));
         subscribe(Subscribe.JOIN, List.of(PRICES));
-        assertThat(subscriptions().isDirect(PRICES)).as("with an entry").isFalse();
+        assertThat(subscriptions().isRelayed(PRICES)).as("with an entry").isFalse();
 
         store.apply(CLEAR);
 
-        assertThat(subscriptions().isDirect(PRICES)).isTrue();
+        assertThat(subscriptions().isRelayed(PRICES)).isTrue();
     }
 
     @Test
@@ -111,7 +111,7 @@ class CacheModesTest {
             subscribe(id, caches.subList(first, Math.min(caches.size(), first + Subscribe.NAMESPACES_MAX)));
         }
 
-        assertThat(caches).allMatch(subscriptions()::isDirect);
+        assertThat(caches).allMatch(subscriptions()::isRelayed);
         assertThat(subscribe(id, List.of(new Namespace("one-more")))).isEqualTo(DataOutcome.Subscribed.NONE);
         assertThat(store.apply(new DataOperation.CreateNamespace(new Namespace("config"), Optional.empty(), false)))
                 .isNotInstanceOf(Refusal.class);
@@ -128,7 +128,7 @@ class CacheModesTest {
         keyspace.restore(new ByteArrayInputStream(golden.bytes()));
 
         assertThat(snapshot()).isEqualTo(golden.bytes());
-        assertThat(subscriptions().isDirect(pages)).isTrue();
+        assertThat(subscriptions().isRelayed(pages)).isTrue();
         assertThat(subscriptions().dueShare(subscriber -> Long.MAX_VALUE)).isPresent();
     }
 

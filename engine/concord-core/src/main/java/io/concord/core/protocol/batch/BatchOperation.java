@@ -141,7 +141,7 @@ public sealed interface BatchOperation {
         }
     }
 
-    /** A request that only the leader answers, with {@link BatchOutcome.News}. It must be alone in its batch. */
+    /** A request that only the leader answers, with {@link BatchOutcome.PollResponse}. It must be alone in its batch. */
     sealed interface ToLeader extends Read {
         Listen listen();
 
@@ -160,7 +160,7 @@ public sealed interface BatchOperation {
      * Like {@link Changes}, but also reads the notices.
      *
      * @param subscriber asks for all its caches, and confirms the position. With 0, the request asks for the named ones
-     * @param delivered the last {@linkplain BatchOutcome.News#recovery recovery} for which the client has delivered its evictions
+     * @param delivered the last {@linkplain BatchOutcome.PollResponse#recovery recovery} for which the client has delivered its evictions
      */
     record Listen(
             long subscriber, String client, Position seen, List<Namespace> namespaces, boolean renews, long delivered)
@@ -179,7 +179,7 @@ public sealed interface BatchOperation {
     /**
      * Sends notices.
      *
-     * @param listen tells the writer its own news; it neither waits nor renews
+     * @param listen tells the writer its own invalidations; it neither waits nor renews
      * @param term of the leader that the notices are for. Any other leader ignores them, and answers at once
      * @param ends the announcements that are over
      * @param awaits whether the answer waits until the other subscribers of the caches have confirmed the notices

@@ -2,7 +2,7 @@ package io.concord.core.protocol.batch;
 
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
-import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Outcome;
@@ -48,13 +48,13 @@ public sealed interface BatchOutcome extends Outcome {
      * @param position up to which the answer is complete, unless the request has a subscriber that is not active
      * @param active whether the subscriber exists and is not suspended. After a renewal without a recovery, that is a lease
      * @param recovery 0, or the id of a recovery from an outage. Until it ends, a client must store nothing
-     * @param caches the named ones, or those of the subscriber that have news
+     * @param caches the named ones, or those of the subscriber that have changed
      * @param tags those that were invalidated in all namespaces
      */
-    record News(
-            long revision, Position position, boolean active, long recovery, List<CacheNews> caches, Invalidated tags)
+    record PollResponse(
+            long revision, Position position, boolean active, long recovery, List<PolledCache> caches, Invalidated tags)
             implements BatchOutcome {
-        public News {
+        public PollResponse {
             caches = List.copyOf(caches);
         }
     }

@@ -3,7 +3,7 @@ package io.concord.core.protocol.batch;
 import io.concord.core.format.ByteReader;
 import io.concord.core.format.ByteWriter;
 import io.concord.core.format.FormatException;
-import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Position;
@@ -20,7 +20,7 @@ import java.util.List;
  * part:         string namespace, list of i32 fingerprints, list of i64 digests
  * listen:       i64 subscriber, string client, position, list of string namespaces, bool renews, i64 delivered
  * notify:       listen, i64 term, list of (i64 announcement, list of part, list of part), list of i64 ends, bool awaits
- * news:         position, bool active, i64 recovery, list of (string namespace, bool direct, three times invalidated,
+ * response:     position, bool active, i64 recovery, list of (string namespace, bool relayed, three times invalidated,
  *               list of i64 digests of the second), invalidated
  * </pre>
  */
@@ -52,13 +52,13 @@ final class NoticeFormat {
                 readListen(in), in.i64(), in.list(NoticeFormat::readNotice), in.list(ByteReader::i64), in.bool());
     }
 
-    static ByteWriter write(ByteWriter out, BatchOutcome.News news) {
+    static ByteWriter write(ByteWriter out, BatchOutcome.PollResponse news) {
         write(out, news.position()).bool(news.active()).i64(news.recovery());
         return writeInvalidated(out.list(news.caches(), NoticeFormat::writeCache), news.tags());
     }
 
-    static BatchOutcome.News readNews(long revision, ByteReader in) {
-        return new BatchOutcome.News(
+    static BatchOutcome.PollResponse readNews(long revision, ByteReader in) {
+        return new BatchOutcome.PollResponse(
                 revision, readPosition(in), in.bool(), in.i64(), in.list(NoticeFormat::readCache), readInvalidated(in));
     }
 
@@ -85,7 +85,7 @@ final class NoticeFormat {
     private static void writeNotice(ByteWriter out, Notice notice) {
         out.i64(notice.announcement())
                 .list(notice.evicted(), NoticeFormat::writePart)
-                .list(notice.will(), NoticeFormat::writePart);
+                .list(notice.onCrash(), NoticeFormat::writePart);
     }
 
     private static Notice readNotice(ByteReader in) {
@@ -102,8 +102,8 @@ final class NoticeFormat {
         return new Notice.Part(EntryFormat.readNamespace(in), in.list(ByteReader::i32), in.list(ByteReader::i64));
     }
 
-    private static void writeCache(ByteWriter out, CacheNews cache) {
-        EntryFormat.writeNamespace(out, cache.namespace()).bool(cache.direct());
+    private static void writeCache(ByteWriter out, PolledCache cache) {
+        EntryFormat.writeNamespace(out, cache.namespace()).bool(cache.relayed());
         writeInvalidated(out, cache.logged());
         writeInvalidated(out, cache.noticed());
         writeInvalidated(out, cache.open());
@@ -114,18 +114,18 @@ final class NoticeFormat {
                 ByteWriter::i64);
     }
 
-    private static CacheNews readCache(ByteReader in) {
+    private static PolledCache readCache(ByteReader in) {
         var namespace = EntryFormat.readNamespace(in);
-        boolean direct = in.bool();
+        boolean relayed = in.bool();
         var logged = readInvalidated(in);
         var noticed = readInvalidated(in);
         var open = readInvalidated(in);
-        return new CacheNews(namespace, direct, logged, withDigests(noticed, in.list(ByteReader::i64)), open);
+        return new PolledCache(namespace, relayed, logged, withDigests(noticed, in.list(ByteReader::i64)), open);
     }
 
     private static Invalidated withDigests(Invalidated plain, List<Long> digests) {
         if (digests.size() > plain.slots().size() || !digests.equals(Invalidated.Slot.trimmed(digests))) {
-            throw new FormatException("news has surplus digests: " + digests.size() + " for "
+            throw new FormatException("a poll response has surplus digests: " + digests.size() + " for "
                     + plain.slots().size() + " keys");
         }
         var slots = new ArrayList<Invalidated.Slot>(plain.slots().size());

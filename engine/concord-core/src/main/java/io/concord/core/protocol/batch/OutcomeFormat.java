@@ -22,7 +22,7 @@ import io.concord.core.wire.EntryFormat;
  *  6 loading
  *  7 recalled:             recalls, see {@link LoanFormat}
  *  8 changed:              i64 stamp, bool active, u16 count, invalidated for each cache and then for the tags
- *  9 news:                 see {@link NoticeFormat}, also for invalidated
+ *  9 poll response:        see {@link NoticeFormat}, also for invalidated
  * 64 precondition failed:  i64 entry revision, optional entry
  * 65 failed:               u8 effect (0 refused, 1 unavailable, 2 indeterminate), string code, string detail
  * 66 request forgotten
@@ -70,7 +70,7 @@ final class OutcomeFormat {
             return NoticeFormat.writeInvalidated(
                     out.list(changed.caches(), NoticeFormat::writeInvalidated), changed.tags());
         }
-        if (outcome instanceof BatchOutcome.News news) {
+        if (outcome instanceof BatchOutcome.PollResponse news) {
             return NoticeFormat.write(head(out, NEWS, outcome), news);
         }
         if (outcome instanceof BatchOutcome.Unchanged) {

@@ -15,7 +15,7 @@ import io.concord.core.model.RequestId;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
-import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
@@ -148,9 +148,9 @@ final class BatchSamples {
                 new Invalidated(6, List.of(new Invalidated.Slot(ALICE.key().fingerprint(), 7)));
         outcomes.put("changed", new BatchOutcome.Changed(12, 8, true, List.of(invalidated), Invalidated.NOTHING));
         var put = new Invalidated(6, List.of(new Invalidated.Slot(ALICE.key().fingerprint(), 7, 88)));
-        var cache = new CacheNews(USERS, true, Invalidated.NOTHING, put, invalidated);
+        var cache = new PolledCache(USERS, true, Invalidated.NOTHING, put, invalidated);
         outcomes.put(
-                "news", new BatchOutcome.News(12, new Position(8, 2, 9), true, 4, List.of(cache), Invalidated.NOTHING));
+                "news", new BatchOutcome.PollResponse(12, new Position(8, 2, 9), true, 4, List.of(cache), Invalidated.NOTHING));
         outcomes.put("subscribed", new DataOutcome.Subscribed(12, 3));
         outcomes.put("stamped", new DataOutcome.Stamped(12, false, 7, true));
         outcomes.put("recalling", new Refusal.Recalling(12));

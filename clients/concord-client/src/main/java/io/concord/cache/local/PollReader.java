@@ -1,10 +1,10 @@
 package io.concord.cache.local;
 
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.CacheNews;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Position;
-import io.concord.core.protocol.batch.BatchOutcome.News;
+import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
 import io.concord.cache.local.CacheCursor.Mode;
 import io.concord.transport.StoreConnection;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * Applies the cluster's answers to the open caches of one connection. Answers may be repeated, and may overtake each other. All
  * notices of one answer get the same {@linkplain StoreConnection#tick tick}. Not thread-safe.
  */
-final class NewsReader {
+final class PollReader {
     private static final int TICKS_MAX = 1_024;
 
     private final StoreConnection connection;
@@ -39,7 +39,7 @@ final class NewsReader {
     private long recovery;
     private long lastTick;
 
-    NewsReader(StoreConnection connection, Set<SubscriberSafeguard> safeguards) {
+    PollReader(StoreConnection connection, Set<SubscriberSafeguard> safeguards) {
         this.connection = connection;
         this.safeguards = safeguards;
     }
@@ -67,7 +67,7 @@ final class NewsReader {
         return newest.term();
     }
 
-    /** See {@link News#recovery}. */
+    /** See {@link PollResponse#recovery}. */
     long recovery() {
         return recovery;
     }
@@ -108,21 +108,21 @@ final class NewsReader {
      * @param isComplete tests whether the answer has all invalidations that a cache lacks
      * @param isForAll whether it is complete for all subscribed caches
      */
-    boolean apply(News answer, Predicate<LocalCache> isComplete, boolean isForAll) {
+    boolean apply(PollResponse answer, Predicate<LocalCache> isComplete, boolean isForAll) {
         var at = answer.position();
         // A tick must follow the answer's stamp.
         connection.clientStamp(at.stamp());
         var now = new Tick();
-        boolean hasNews = follow(answer, now);
+        boolean hasChanges = follow(answer, now);
         if (!answer.tags().isEmpty()) {
             open.values().forEach(cache -> applyTags(cache, answer.tags(), now));
-            hasNews = true;
+            hasChanges = true;
         }
-        for (var news : answer.caches()) {
-            var cache = open.get(news.namespace());
+        for (var polled : answer.caches()) {
+            var cache = open.get(polled.namespace());
             if (cache != null) {
-                hasNews |= apply(cache, news, at, now);
-                if (isComplete.test(cache) && !news.logged().isClosed()) {
+                hasChanges |= apply(cache, polled, at, now);
+                if (isComplete.test(cache) && !polled.logged().isClosed()) {
                     cache.cursor.position = cache.cursor.position.max(at);
                 }
             }
@@ -133,20 +133,20 @@ final class NewsReader {
                 ticks.pollFirstEntry();
             }
         }
-        return hasNews;
+        return hasChanges;
     }
 
-    /** Sends the unfinished evictions of a closed cache through the log, if the answer says that the cache is no longer direct. */
-    void applyIfClosed(LocalCache cache, News answer) {
+    /** Sends the unfinished evictions of a closed cache through the log, if the answer says that the cache is no longer relayed. */
+    void applyIfClosed(LocalCache cache, PollResponse answer) {
         if (!isOpen(cache)
                 && answer.caches().stream()
-                        .anyMatch(news -> !news.direct() && news.namespace().equals(cache.namespace()))) {
+                        .anyMatch(polled -> !polled.relayed() && polled.namespace().equals(cache.namespace()))) {
             cache.cursor.mode = Mode.UNKNOWN;
         }
     }
 
     /** Follows the terms and the recoveries. Returns whether either has changed. */
-    private boolean follow(News answer, Tick now) {
+    private boolean follow(PollResponse answer, Tick now) {
         var at = answer.position();
         boolean isNewTerm = at.term() > newest.term();
         boolean hasChanged = isNewTerm && newest.term() != 0;
@@ -165,26 +165,26 @@ final class NewsReader {
         return hasChanged;
     }
 
-    private boolean apply(LocalCache cache, CacheNews news, Position at, Tick now) {
+    private boolean apply(LocalCache cache, PolledCache polled, Position at, Tick now) {
         var seen = positionOf(cache);
-        var logged = after(withMissedMaxAge(cache, news.logged()), seen.stamp(), stampsOf(cache, now));
-        var noticed = after(news.noticed(), seen.numberIn(at.term()), number -> tickOf(cache, number, now));
+        var logged = after(withMissedMaxAge(cache, polled.logged()), seen.stamp(), stampsOf(cache, now));
+        var noticed = after(polled.noticed(), seen.numberIn(at.term()), number -> tickOf(cache, number, now));
         cache.invalidate(logged);
         cache.invalidate(noticed);
-        describe(cache, news, at, now);
+        describe(cache, polled, at, now);
         return !logged.isEmpty() || !noticed.isEmpty();
     }
 
     /** Takes the parts of an answer that replace those of the one before. */
-    private void describe(LocalCache cache, CacheNews news, Position at, Tick now) {
+    private void describe(LocalCache cache, PolledCache polled, Position at, Tick now) {
         var cursor = cache.cursor;
         if (at.stamp() >= cursor.described.stamp()) {
-            cursor.mode = news.logged().isClosed() ? Mode.CLOSED : news.direct() ? Mode.DIRECT : Mode.LOGGED;
-            cache.limitAge(news.logged().maxAgeMillis());
+            cursor.mode = polled.logged().isClosed() ? Mode.CLOSED : polled.relayed() ? Mode.RELAYED : Mode.LOGGED;
+            cache.limitAge(polled.logged().maxAgeMillis());
         }
         if (at.number() >= cursor.described.numberIn(at.term())
                 || !safeguards.contains(SubscriberSafeguard.ONLY_NEWER_ANSWERS)) {
-            var open = news.open();
+            var open = polled.open();
             cache.setAnnounced(open.isEmpty() ? Set.of() : announced(cache, open), now);
         }
         cursor.described = cursor.described.max(at);
@@ -239,7 +239,7 @@ final class NewsReader {
     }
 
     private long behindOwnPuts(LocalCache cache, long stamp, Tick now) {
-        return stamp <= cache.cursor.ownTick && safeguards.contains(SubscriberSafeguard.LATE_NEWS_DROP_PUTS)
+        return stamp <= cache.cursor.ownTick && safeguards.contains(SubscriberSafeguard.LATE_ANSWERS_DROP_PUTS)
                 ? now.getAsLong()
                 : stamp;
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the requests that keep loans and subscriptions. Writers wait for them, so each travels alone, beside the batches. After a failure they use
  * another endpoint for a while, but move no other request there. Thread-safe.
  */
-final class LoanRequests {
+final class UnbatchedRequests {
     /** Leaves time for a renewal at a second endpoint within the holder's term. */
     static final long HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
 
@@ -32,7 +32,7 @@ final class LoanRequests {
 
     private record Detour(Endpoint endpoint, long sinceNanos) {}
 
-    LoanRequests(Dispatcher dispatcher, TokenSource tokens, Exchange exchange, TransportEnvironment environment) {
+    UnbatchedRequests(Dispatcher dispatcher, TokenSource tokens, Exchange exchange, TransportEnvironment environment) {
         this.dispatcher = dispatcher;
         this.tokens = tokens;
         this.exchange = exchange;

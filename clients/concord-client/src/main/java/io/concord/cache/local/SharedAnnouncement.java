@@ -11,16 +11,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves a busy writer the request before each commit. Its transactions share one will, by which the leader clears their caches if the
+ * Saves a busy writer the request before each commit. Its transactions share one announcement, by which the leader clears their caches if the
  * writer dies. Thread-safe.
  */
-final class StandingWill {
+final class SharedAnnouncement {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Leaves the last transaction half a minute until the will expires. */
+    /** Leaves the last transaction half a minute until the announcement expires. */
     private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
-    /** A will for more caches would make a death too expensive. */
+    /** An announcement for more caches would make a death too expensive. */
     private static final int CACHES_MAX = 64;
 
     private final Subscriber subscriber;
@@ -34,35 +34,35 @@ final class StandingWill {
     private boolean isBeginning;
     private long busyNanos;
 
-    /** One will. Its users are the transactions that rely on it, and this class until it retires the will. */
+    /** One announcement. Its users are the transactions that rely on it, and this class until it retires the announcement. */
     final class Use implements Relay.Announcement {
-        private final Announced will;
+        private final Announced announced;
         private final long beganNanos;
         private int users = 1;
 
-        private Use(Announced will, long beganNanos) {
-            this.will = will;
+        private Use(Announced announced, long beganNanos) {
+            this.announced = announced;
             this.beganNanos = beganNanos;
         }
 
         @Override
         public CompletionStage<?> arrived() {
-            return will.arrived();
+            return announced.arrived();
         }
 
         /** Call it once for each use, when the transaction's notice has ended. */
         void release() {
             boolean isLast;
-            synchronized (StandingWill.this) {
+            synchronized (SharedAnnouncement.this) {
                 isLast = --users == 0;
             }
             if (isLast) {
-                end.accept(will);
+                end.accept(announced);
             }
         }
     }
 
-    StandingWill(Subscriber subscriber, Timer timer, Function<NoticeKeys, Announced> begin, Consumer<Announced> end) {
+    SharedAnnouncement(Subscriber subscriber, Timer timer, Function<NoticeKeys, Announced> begin, Consumer<Announced> end) {
         this.subscriber = subscriber;
         this.timer = timer;
         this.begin = begin;
@@ -79,15 +79,15 @@ final class StandingWill {
             busyNanos = isBusy ? now : busyNanos;
             var known = present;
             boolean isYoung = known != null && now - known.beganNanos < AGE_NANOS_MAX;
-            if (known != null && isYoung && known.will.caches.containsAll(caches)) {
-                boolean isAtLeader = term != 0 && known.will.term() == term;
+            if (known != null && isYoung && known.announced.caches.containsAll(caches)) {
+                boolean isAtLeader = term != 0 && known.announced.term() == term;
                 known.users += isAtLeader ? 1 : 0;
                 return isAtLeader ? known : null;
             }
             if (!isBusy || term == 0) {
                 return null;
             }
-            Collection<LocalCache> earlier = known != null && isYoung ? known.will.caches : List.of();
+            Collection<LocalCache> earlier = known != null && isYoung ? known.announced.caches : List.of();
             if (isBeginning || earlier.size() + caches.size() > CACHES_MAX) {
                 return null;
             }
@@ -117,7 +117,7 @@ final class StandingWill {
         }
     }
 
-    /** Ends the will after its last transaction. */
+    /** Ends the announcement after its last transaction. */
     void retire() {
         replace(null);
     }
