@@ -1,8 +1,8 @@
 package io.concord.spring;
 
-import io.concord.spi.Failures;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
+import io.concord.spi.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

@@ -76,8 +76,8 @@ final class CachedMethod {
     final boolean isSync;
     final boolean isOfAsync;
 
-/** See {@link Source#isAsynchronous}. */
-final boolean isAsynchronous;
+    /** See {@link Source#isAsynchronous}. */
+    final boolean isAsynchronous;
 
     /** The type of the values that Spring stores. */
     final Type resultType;
@@ -106,7 +106,7 @@ final boolean isAsynchronous;
         this.loadCondition = new LoadCondition(this.specific, operations);
         this.onlyLoads = operations.stream().allMatch(CacheableOperation.class::isInstance);
         this.isAsynchronous = source.isAsynchronous(method);
-this.isSync = operations.stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
+        this.isSync = operations.stream().anyMatch(each -> each instanceof CacheableOperation load && load.isSync());
         this.isOfAsync = AnnotatedElementUtils.hasAnnotation(target, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(specific, Async.class);
         // The annotations of JSR-107 store a result as it is.
@@ -119,9 +119,11 @@ this.isSync = operations.stream().anyMatch(each -> each instanceof CacheableOper
                 .toList();
     }
 
-    String name() { return specific.getDeclaringClass().getSimpleName() + "." + specific.getName(); }
+    String name() {
+        return specific.getDeclaringClass().getSimpleName() + "." + specific.getName();
+    }
 
-private boolean keyMentions(int index, @Nullable String name) {
+    private boolean keyMentions(int index, @Nullable String name) {
         var mention =
                 Pattern.compile("#([ap]" + index + "|" + name + ")\\b|\\bargs\\b(?!\\[)|\\bargs\\[" + index + "]");
         return operations.stream()

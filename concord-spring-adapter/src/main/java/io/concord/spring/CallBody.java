@@ -17,41 +17,70 @@ final class CallBody {
     private boolean isReplaying;
     private @Nullable DelayedPuts delayed;
 
-    CallBody(@Nullable Object[] arguments) { this.snapshots = new CallSnapshots(arguments); }
+    CallBody(@Nullable Object[] arguments) {
+        this.snapshots = new CallSnapshots(arguments);
+    }
 
     /** Notes the time from which a change of the key by others keeps this call's put from being stored. */
-    void beginChange() { beganNanos = OptionalLong.of(System.nanoTime()); }
+    void beginChange() {
+        beganNanos = OptionalLong.of(System.nanoTime());
+    }
 
     /** Returns the {@link System#nanoTime} from which the value of a put dates; empty before the body. */
-    OptionalLong ageOfPut(OptionalLong oldestData) { return beganNanos.isEmpty() ? beganNanos : DataAge.older(beganNanos.getAsLong(), oldestData); }
+    OptionalLong ageOfPut(OptionalLong oldestData) {
+        return beganNanos.isEmpty() ? beganNanos : DataAge.older(beganNanos.getAsLong(), oldestData);
+    }
 
-    void returned(@Nullable Object result) { returned = result; hasReturned = true; }
+    void returned(@Nullable Object result) {
+        returned = result;
+        hasReturned = true;
+    }
 
-    boolean hasReturned() { return hasReturned; }
+    boolean hasReturned() {
+        return hasReturned;
+    }
 
-    @Nullable Object result() { return returned; }
+    @Nullable Object result() {
+        return returned;
+    }
 
     /** Returns the result as Spring stores it. */
-    @Nullable Object value() { return ObjectUtils.unwrapOptional(returned); }
+    @Nullable Object value() {
+        return ObjectUtils.unwrapOptional(returned);
+    }
 
     /** Spring skips the remaining changes after a failure. So in an outage its interceptor runs again, without the body and without waiting. */
     void replayAfter(Throwable failure, LoadingThreads.Step<Object, Throwable> interceptor) {
-        if (!hasReturned || !Outage.isTemporary(failure)) { return; }
+        if (!hasReturned || !Outage.isTemporary(failure)) {
+            return;
+        }
         isReplaying = true;
-        try { interceptor.run(); } catch (Throwable e) { if (e != failure) { failure.addSuppressed(e); } }
+        try {
+            interceptor.run();
+        } catch (Throwable e) {
+            if (e != failure) {
+                failure.addSuppressed(e);
+            }
+        }
     }
 
-    boolean isReplaying() { return isReplaying; }
+    boolean isReplaying() {
+        return isReplaying;
+    }
 
     /** Marks the beginning of the puts, which a decorator may delay until the caller's commit. */
-    void beforePuts(@Nullable Object value) { delayed = DelayedPuts.begin(value); }
+    void beforePuts(@Nullable Object value) {
+        delayed = DelayedPuts.begin(value);
+    }
 
     /** Marks their end, unless all have reached their caches. See {@link DelayedPuts#end}. */
     void afterPuts(@Nullable MethodCache storing, Supplier<Runnable> call) {
         var begun = delayed;
         delayed = null;
         if (begun != null) {
-            if (storing != null && begun.value != null) { snapshots.ofResult(storing.results, begun.value); }
+            if (storing != null && begun.value != null) {
+                snapshots.ofResult(storing.results, begun.value);
+            }
             begun.end(call);
         }
     }

@@ -22,7 +22,9 @@ final class CallMisses {
     /** @param snapshot of the key */
     record Miss(MethodCache cache, Object key, Supplier<@Nullable Object> snapshot, long stamp) {}
 
-    CallMisses(CachedMethod method) { this.method = method; }
+    CallMisses(CachedMethod method) {
+        this.method = method;
+    }
 
     void add(MethodCache cache, Object key, Supplier<@Nullable Object> snapshot) {
         open.add(new Miss(cache, key, snapshot, cache.results.stamp()));
@@ -30,13 +32,17 @@ final class CallMisses {
         missedNanos = System.nanoTime();
     }
 
-    @Nullable MethodCache firstCache() { return open.isEmpty() ? null : open.get(0).cache(); }
+    @Nullable MethodCache firstCache() {
+        return open.isEmpty() ? null : open.get(0).cache();
+    }
 
     /** Runs the body, and records its tables if a cache follows them. */
     @Nullable Object load(MethodInvocation body) throws Throwable {
         for (var miss : open) {
             var follower = miss.cache().follower;
-            if (follower != null) { return FollowedLoads.record(follower, method.isAsynchronous, body::proceed, ended -> basis = ended); }
+            if (follower != null) {
+                return FollowedLoads.record(follower, method.isAsynchronous, body::proceed, ended -> basis = ended);
+            }
         }
         return body.proceed();
     }
@@ -53,7 +59,9 @@ final class CallMisses {
     @Nullable Miss ofPut(MethodCache cache, Object key) {
         puts++;
         countLoad();
-        var own = open.stream().filter(miss -> miss.cache().equals(cache) && miss.key().equals(key)).findFirst();
+        var own = open.stream()
+                .filter(miss -> miss.cache().equals(cache) && miss.key().equals(key))
+                .findFirst();
         if (method.hasCachePut) {
             own.ifPresent(open::remove);
             return own.orElse(null);
@@ -64,10 +72,13 @@ final class CallMisses {
 
     /** Returns whether the put that belongs to a miss is certainly a load. */
     boolean isLoad(@Nullable Object[] arguments, @Nullable Object value) {
-        return !method.hasCachePut || (!method.mayHaveDecorator() && method.loadCondition.holds(count, arguments, value));
+        return !method.hasCachePut
+                || (!method.mayHaveDecorator() && method.loadCondition.holds(count, arguments, value));
     }
 
-    boolean hasAllPuts() { return puts >= count && !method.hasCachePut; }
+    boolean hasAllPuts() {
+        return puts >= count && !method.hasCachePut;
+    }
 
     /** Returns a loaded value in the form that a cache stores. */
     Object toStore(MethodCache cache, Object value) {

@@ -15,14 +15,13 @@ final class CommitListeners {
     private final Consumer<@Nullable String> beforeCommit;
     private final @Nullable CommitListeners outer = INNERMOST.get();
 
-    
-
     private CommitListeners(Consumer<@Nullable String> beforeCommit) {
         this.beforeCommit = beforeCommit;
     }
 
     /** @param beforeCommit gets the name of each transaction that is about to commit within the body */
-    static @Nullable Object during(Consumer<@Nullable String> beforeCommit, LoadingThreads.Step<Object, Throwable> body) throws Throwable {
+    static @Nullable Object during(Consumer<@Nullable String> beforeCommit, LoadingThreads.Step<Object, Throwable> body)
+            throws Throwable {
         var listeners = new CommitListeners(beforeCommit);
         INNERMOST.set(listeners);
         try {

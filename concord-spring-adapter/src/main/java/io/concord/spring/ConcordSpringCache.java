@@ -1,10 +1,9 @@
 package io.concord.spring;
 
-import org.springframework.cache.Cache;
-import java.util.Map;
-import io.concord.spi.Failures;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
+import io.concord.spi.Failures;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -15,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.util.ClassUtils;
 
@@ -58,11 +58,13 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     }
 
     /** Tells the current call of a cache that a manager returns, and returns that cache. */
-static @Nullable Cache resolved(@Nullable Cache returned, String name, Map<String, ConcordSpringCache> opened) {
- var own = returned instanceof ConcordSpringCache plain ? plain : opened.get(name);
- if (own != null) { MethodCall.resolved(own.methods); }
- return returned;
-}
+    static @Nullable Cache resolved(@Nullable Cache returned, String name, Map<String, ConcordSpringCache> opened) {
+        var own = returned instanceof ConcordSpringCache plain ? plain : opened.get(name);
+        if (own != null) {
+            MethodCall.resolved(own.methods);
+        }
+        return returned;
+    }
 
     @Override
     public final String getName() {

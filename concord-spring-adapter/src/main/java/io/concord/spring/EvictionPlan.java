@@ -28,8 +28,7 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
  * @param expression null for the default key
  * @param isConditional whether the values may stay: the eviction has a condition, or a put may have an equal value
  */
-record EvictionPlan(
-        Set<String> caches, Keys keys, @Nullable Expression expression, boolean isConditional) {
+record EvictionPlan(Set<String> caches, Keys keys, @Nullable Expression expression, boolean isConditional) {
     static final EvictionPlan UNKNOWN = new EvictionPlan(Set.of(), Keys.UNKNOWN, null, true);
 
     /** The result, a bean, a type, an assignment, or the call of a method that is no getter. */

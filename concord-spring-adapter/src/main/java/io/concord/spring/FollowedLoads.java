@@ -12,9 +12,9 @@ final class FollowedLoads {
     private static final ThreadLocal<@Nullable Load> INNERMOST = new ThreadLocal<>();
 
     /** Spares each hit the thread-local in an application that follows no database. */
-private static volatile boolean isUsed;
+    private static volatile boolean isUsed;
 
-private FollowedLoads() {}
+    private FollowedLoads() {}
 
     static @Nullable Load current() {
         return isUsed ? INNERMOST.get() : null;
@@ -25,8 +25,10 @@ private FollowedLoads() {}
             DatabaseFollower follower, boolean isAsynchronous, LoadingThreads.Step<T, E> body, Consumer<Basis> ended)
             throws E {
         OptionalLong oldestData = DatabaseWork.oldestData();
-        if (!isUsed) { isUsed = true; }
-var outer = INNERMOST.get();
+        if (!isUsed) {
+            isUsed = true;
+        }
+        var outer = INNERMOST.get();
         var load = follower.beginLoad(oldestData);
         INNERMOST.set(load);
         Object content = null;

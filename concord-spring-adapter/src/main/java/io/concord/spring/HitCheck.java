@@ -53,11 +53,13 @@ final class HitCheck {
     }
 
     /** Spring puts no result that {@code unless} refuses. A decorator may store the others in another form. */
-void afterInterceptor(CachedMethod method, CallBody body) {
- if (body.hasReturned() && (body.value() == null || !method.mayHaveDecorator())) { compare(method.name(), body.value()); }
-}
+    void afterInterceptor(CachedMethod method, CallBody body) {
+        if (body.hasReturned() && (body.value() == null || !method.mayHaveDecorator())) {
+            compare(method.name(), body.value());
+        }
+    }
 
-/** Only the first result counts. A transaction may have read its own changes, so it must commit first. */
+    /** Only the first result counts. A transaction may have read its own changes, so it must commit first. */
     void compare(String method, @Nullable Object result) {
         var value = cached;
         cached = null;

@@ -1,8 +1,5 @@
 package io.concord.spring;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.concord.spi.Failures;
 import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
@@ -13,14 +10,14 @@ import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.api.HitVerifier;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
-import io.concord.jcache.api.ResultMode;
-import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.spi.Failures;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.Optional;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,11 +46,9 @@ final class MethodCache extends OutagePolicy {
     final @Nullable DatabaseFollower follower;
 
     private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
-    
-    
-    
+
     private final List<MethodCache> alone = List.of(this);
-private final TagResolver resolver;
+    private final TagResolver resolver;
     private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
     /** The application's code that a cache calls. */
@@ -63,9 +58,10 @@ private final TagResolver resolver;
             @Nullable DatabaseFollower follower) {}
 
     MethodCache(ConcordCache<Object, Object> entries, CacheSettings settings, Outage outage, Hooks hooks) {
-        super(entries.getName(), entries.resultMode(settings.values(), settings.outageChoice()), outage); this.entries = entries;
+        super(entries.getName(), entries.resultMode(settings.values(), settings.outageChoice()), outage);
+        this.entries = entries;
         this.settings = settings;
-        
+
         this.resolver = hooks.resolver();
         this.weigher = hooks.weigher();
         this.follower = settings.followDatabase() ? hooks.follower() : null;
@@ -75,7 +71,8 @@ private final TagResolver resolver;
         this.verifier = settings.verify() > 0 ? stored.verifier() : null;
         this.results = follower == null ? stored : followed(stored, follower);
         if (weigher != null
-                && (stored.localState().isEmpty() || settings.eviction().maxBytes().orElse(0L) == 0)) {
+                && (stored.localState().isEmpty()
+                        || settings.eviction().maxBytes().orElse(0L) == 0)) {
             LOG.log(Level.WARNING, "the weigher of cache '" + name + "' needs values=local and a max-size");
         }
     }
@@ -90,15 +87,17 @@ private final TagResolver resolver;
     }
 
     /** Allocates nothing for the first cache of a call. */
-List<MethodCache> appendedTo(List<MethodCache> earlier) {
- if (earlier.isEmpty()) { return alone; }
- var all = new ArrayList<>(earlier);
- all.remove(this);
- all.add(this);
- return all;
-}
+    List<MethodCache> appendedTo(List<MethodCache> earlier) {
+        if (earlier.isEmpty()) {
+            return alone;
+        }
+        var all = new ArrayList<>(earlier);
+        all.remove(this);
+        all.add(this);
+        return all;
+    }
 
-/** @param call null for a direct use of the cache, whose context is that of its thread */
+    /** @param call null for a direct use of the cache, whose context is that of its thread */
     CachedResults in(@Nullable CallContext call) {
         if (call != null) {
             return results.in(call);
@@ -148,8 +147,6 @@ List<MethodCache> appendedTo(List<MethodCache> earlier) {
         }
     }
 
-    
-
     @Override
     public @Nullable CacheTransaction transaction() {
         return DatabaseWork.transaction();
@@ -189,8 +186,6 @@ List<MethodCache> appendedTo(List<MethodCache> earlier) {
                 ? OptionalLong.empty()
                 : OptionalLong.of(value instanceof NullValue ? 1 : weigher.applyAsLong(key, value));
     }
-
-    
 
     @Override
     public boolean isMiss(Throwable failure) {

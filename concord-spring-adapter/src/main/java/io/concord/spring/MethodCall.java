@@ -2,27 +2,20 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
-import io.concord.jcache.api.DataAge;
-import io.concord.jcache.api.Outage;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.util.ObjectUtils;
 
 /**
  * One call of a method with cache annotations. It is current on a thread while Spring's cache interceptor works for it there, and
@@ -59,9 +52,14 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     /** Whether the body has run or a cache that follows its database has answered, so that a load around this call knows the tables. */
     private boolean hasKnownSource;
 
-    MethodCall(MethodInvocation invocation, CachedMethod.Source source) { this.invocation = invocation; this.source = source; }
+    MethodCall(MethodInvocation invocation, CachedMethod.Source source) {
+        this.invocation = invocation;
+        this.source = source;
+    }
 
-    static @Nullable MethodCall current() { return CURRENT.get(); }
+    static @Nullable MethodCall current() {
+        return CURRENT.get();
+    }
 
     /** Makes a call current, and returns the one before. */
     private static @Nullable MethodCall enter(@Nullable MethodCall call) {
@@ -73,19 +71,28 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     /** Runs a step with this current call, or with none. */
     static void within(@Nullable MethodCall call, Runnable step) {
         var before = enter(call);
-        try { step.run(); } finally { enter(before); }
+        try {
+            step.run();
+        } finally {
+            enter(before);
+        }
     }
 
     /** Notes a cache that Spring has looked up for the current call. */
     static void resolved(MethodCache cache) {
         var call = current();
-        if (call != null) { call.hasAskedManager = true; call.caches = cache.appendedTo(call.caches); }
+        if (call != null) {
+            call.hasAskedManager = true;
+            call.caches = cache.appendedTo(call.caches);
+        }
     }
 
     /** Notes a cache whose name Spring reads. That also shows the caches that a manager of the application has kept from earlier calls. */
     static void named(MethodCache cache) {
         var call = current();
-        if (call != null && !call.hasAskedManager) { call.caches = cache.appendedTo(call.caches); }
+        if (call != null && !call.hasAskedManager) {
+            call.caches = cache.appendedTo(call.caches);
+        }
     }
 
     /** Runs Spring's interceptor. */
@@ -93,7 +100,9 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         var before = enter(this);
         try {
             var result = interceptor.invoke(this);
-            if (check != null) { check.afterInterceptor(method(), run()); }
+            if (check != null) {
+                check.afterInterceptor(method(), run());
+            }
             return result;
         } catch (Throwable e) {
             run().replayAfter(e, () -> interceptor.invoke(this));
@@ -101,15 +110,22 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         } finally {
             CURRENT.set(before);
             var around = hasKnownSource ? null : FollowedLoads.current();
-            if (around != null) { around.doubt("it calls " + name() + ", whose cache does not follow the database"); }
+            if (around != null) {
+                around.doubt("it calls " + name() + ", whose cache does not follow the database");
+            }
             afterInterceptor();
         }
     }
 
-    void afterInterceptor() { afterPuts(); settleChanges(); }
+    void afterInterceptor() {
+        afterPuts();
+        settleChanges();
+    }
 
     @Override
-    public final void followedHit() { hasKnownSource = true; }
+    public final void followedHit() {
+        hasKnownSource = true;
+    }
 
     /** Runs the body of the method. */
     @Override
@@ -117,8 +133,12 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         var body = run();
         if (!body.isReplaying()) {
             settleChanges();
-            try { body.returned(runBody()); } finally {
-                if (misses != null) { misses.countLoad(); }
+            try {
+                body.returned(runBody());
+            } finally {
+                if (misses != null) {
+                    misses.countLoad();
+                }
                 beforePuts(body.value());
             }
         }
@@ -129,24 +149,34 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         var missed = misses;
         if (missed == null) {
             var cache = oldestData().isEmpty() && mayBlock() ? storingCache() : null;
-            if (cache != null) { cache.refreshStamp(); }
+            if (cache != null) {
+                cache.refreshStamp();
+            }
             run().beginChange();
         }
         hasKnownSource = true;
-        LoadingThreads.Step<Object, Throwable> plain = missed == null ? invocation::proceed : () -> missed.load(invocation);
+        LoadingThreads.Step<Object, Throwable> plain =
+                missed == null ? invocation::proceed : () -> missed.load(invocation);
         LoadingThreads.Step<Object, Throwable> body = storesResult() ? () -> LoadingThreads.during(plain) : plain;
         var before = enter(null);
         try {
-            return changesAfterBody() ? new PlannedEvictions(this, method(), caches, this::ownChanges).during(body) : body.run();
-        } finally { enter(before); }
+            return changesAfterBody()
+                    ? new PlannedEvictions(this, method(), caches, this::ownChanges).during(body)
+                    : body.run();
+        } finally {
+            enter(before);
+        }
     }
 
     /** The annotations of JSR-107 are not among the operations. Those that load have missed by now. */
     private boolean changesAfterBody() {
-        return DatabaseWork.HAS_TRANSACTIONS && (!method().onlyLoads || (misses == null && !(source.aspect() instanceof CacheAspectSupport)));
+        return DatabaseWork.HAS_TRANSACTIONS
+                && (!method().onlyLoads || (misses == null && !(source.aspect() instanceof CacheAspectSupport)));
     }
 
-    boolean mayBlock() { return true; }
+    boolean mayBlock() {
+        return true;
+    }
 
     /** Remembers the answer for the caller's thread, because a result can complete on another one. */
     @Override
@@ -169,15 +199,22 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     /** Returns the call's own changes, which it sends at its end. */
     final CacheTransaction ownChanges() {
         var own = changes;
-        if (own == null) { own = CacheTransaction.collecting(null); changes = own; }
+        if (own == null) {
+            own = CacheTransaction.collecting(null);
+            changes = own;
+        }
         return own;
     }
 
     @Override
-    public final Type resultType() { return method().resultType; }
+    public final Type resultType() {
+        return method().resultType;
+    }
 
     @Override
-    public final boolean isLoading() { return LoadingThreads.isActive(); }
+    public final boolean isLoading() {
+        return LoadingThreads.isActive();
+    }
 
     /** Sends the changes so far: before a load takes its stamp, before the body, and at the end. */
     void settleChanges() {
@@ -194,34 +231,49 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     }
 
     final void beforePuts(@Nullable Object value) {
-        if (DatabaseWork.HAS_TRANSACTIONS && isOnCallersThread() && (misses != null || method().hasCachePut)) { run().beforePuts(value); }
+        if (DatabaseWork.HAS_TRANSACTIONS && isOnCallersThread() && (misses != null || method().hasCachePut)) {
+            run().beforePuts(value);
+        }
     }
 
     final void afterPuts() {
         if (run != null && isOnCallersThread() && (misses == null || !misses.hasAllPuts())) {
             run.afterPuts(storingCache(), () -> {
                 var before = enter(this);
-                return () -> { enter(before); settleChanges(); };
+                return () -> {
+                    enter(before);
+                    settleChanges();
+                };
             });
         }
     }
 
-    final boolean isOnCallersThread() { return Thread.currentThread() == caller; }
+    final boolean isOnCallersThread() {
+        return Thread.currentThread() == caller;
+    }
 
     /** Looks the method up on first use, because a local hit does not need it. */
     final CachedMethod method() {
-        if (method == null) { method = source.of(getMethod(), getThis()); }
+        if (method == null) {
+            method = source.of(getMethod(), getThis());
+        }
         return method;
     }
 
-    final String name() { return method().name(); }
+    final String name() {
+        return method().name();
+    }
 
     final CallBody run() {
-        if (run == null) { run = new CallBody(getArguments()); }
+        if (run == null) {
+            run = new CallBody(getArguments());
+        }
         return run;
     }
 
-    final boolean storesResult() { return misses != null || method().isSync || method().hasCachePut; }
+    final boolean storesResult() {
+        return misses != null || method().isSync || method().hasCachePut;
+    }
 
     /** Returns a cache that gets the result; null if the call stores none, or its caches are unknown. */
     final @Nullable MethodCache storingCache() {
@@ -230,35 +282,55 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     }
 
     final void missed(MethodCache cache, Object key, Supplier<@Nullable Object> snapshot) {
-        if (misses == null) { misses = new CallMisses(method()); }
+        if (misses == null) {
+            misses = new CallMisses(method());
+        }
         misses.add(cache, key, snapshot);
         oldestData();
     }
 
-    final @Nullable CallMisses misses() { return misses; }
+    final @Nullable CallMisses misses() {
+        return misses;
+    }
 
     /** Call it before a read. The result gets the stored value, and returns null instead if the method must verify it. */
     final UnaryOperator<@Nullable Object> verifying(MethodCache cache, Object key) {
-        if (check != null) { return ofFurtherCache -> null; }
+        if (check != null) {
+            return ofFurtherCache -> null;
+        }
         var sampled = cache.verifier != null && method().onlyLoads ? HitCheck.sample(cache, key, this) : null;
-        return sampled == null ? found -> found : found -> {
-                    if (!sampled.found(found)) { return found; }
+        return sampled == null
+                ? found -> found
+                : found -> {
+                    if (!sampled.found(found)) {
+                        return found;
+                    }
                     check = sampled;
                     return null;
                 };
     }
 
-    final @Nullable HitCheck check() { return check; }
+    final @Nullable HitCheck check() {
+        return check;
+    }
 
     @Override
-    public final Method getMethod() { return invocation.getMethod(); }
+    public final Method getMethod() {
+        return invocation.getMethod();
+    }
 
     @Override
-    public final @Nullable Object[] getArguments() { return invocation.getArguments(); }
+    public final @Nullable Object[] getArguments() {
+        return invocation.getArguments();
+    }
 
     @Override
-    public final @Nullable Object getThis() { return invocation.getThis(); }
+    public final @Nullable Object getThis() {
+        return invocation.getThis();
+    }
 
     @Override
-    public final AccessibleObject getStaticPart() { return invocation.getStaticPart(); }
+    public final AccessibleObject getStaticPart() {
+        return invocation.getStaticPart();
+    }
 }

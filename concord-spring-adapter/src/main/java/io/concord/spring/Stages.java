@@ -1,7 +1,7 @@
 package io.concord.spring;
 
-import io.concord.spi.Failures;
 import io.concord.jcache.api.IndeterminateException;
+import io.concord.spi.Failures;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -27,7 +27,6 @@ final class Stages {
                     e);
         }
     }
-
 
     static RuntimeException unchecked(Throwable failure) {
         if (failure instanceof Error error) {

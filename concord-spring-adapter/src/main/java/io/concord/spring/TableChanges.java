@@ -1,9 +1,9 @@
 package io.concord.spring;
 
-import io.concord.spi.Failures;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
+import io.concord.spi.Failures;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.OptionalLong;

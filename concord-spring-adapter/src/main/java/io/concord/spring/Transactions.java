@@ -1,9 +1,9 @@
 package io.concord.spring;
 
-import io.concord.spi.Failures;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
+import io.concord.spi.Failures;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.concord.spring;
 
-import java.util.Objects;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.RefusedException;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,16 +47,18 @@ record Writes(
     Write put(Object key, @Nullable Object value, boolean delayed) {
         var call = MethodCall.current();
         var misses = call == null ? null : call.misses();
-var miss = misses == null ? null : misses.ofPut(cache, key);
-var check = call == null ? null : call.check();
-if (call != null && check != null && check.isOf(cache, key)) { check.compare(call.name(), value);
+        var miss = misses == null ? null : misses.ofPut(cache, key);
+        var check = call == null ? null : call.check();
+        if (call != null && check != null && check.isOf(cache, key)) {
+            check.compare(call.name(), value);
             return new Write(call, true, results -> CompletableFuture.completedFuture(false));
         }
         var stamp = directMisses.take(key);
         var isLoad = call != null && misses != null && miss != null && misses.isLoad(call.getArguments(), value);
         var store = call == null ? direct(stamp, delayed) : ofMethod(call, miss, isLoad);
         var raced = call != null && call.run().snapshots.isRaced();
-        var returned = call == null || value == null ? value : call.run().snapshots.asReturned(value);
+        var returned =
+                call == null || value == null ? value : call.run().snapshots.asReturned(value);
         Supplier<@Nullable Object> keys = miss != null && miss.key().equals(key)
                 ? miss.snapshot()
                 : delayed ? cache.results.snapshotKey(key) : () -> key;
@@ -87,7 +89,8 @@ if (call != null && check != null && check.isOf(cache, key)) { check.compare(cal
         }
         // The stamp of another cluster proves nothing.
         long stamp = miss.cache().entries.getCacheManager().equals(cache.entries.getCacheManager()) ? miss.stamp() : 0;
-        return (results, key, value) -> results.fill(key, Objects.requireNonNull(call.misses()).toStore(cache, value), stamp);
+        return (results, key, value) ->
+                results.fill(key, Objects.requireNonNull(call.misses()).toStore(cache, value), stamp);
     }
 
     private Store direct(OptionalLong missStamp, boolean delayed) {
@@ -143,8 +146,11 @@ if (call != null && check != null && check.isOf(cache, key)) { check.compare(cal
         Predicate<CompletionStage<?>> awaitNow = stage -> call == null
                 ? Stages.await(cache.awaited(stage, atOnce))
                 : call.awaitWrite(cache.awaited(stage, atOnce), continuations, failed);
-        var transaction =
-                write.isLoad() ? null : call == null ? DatabaseWork.transaction() : Objects.requireNonNullElseGet(call.transaction(), call::ownChanges);
+        var transaction = write.isLoad()
+                ? null
+                : call == null
+                        ? DatabaseWork.transaction()
+                        : Objects.requireNonNullElseGet(call.transaction(), call::ownChanges);
         if (transaction == null) {
             boolean found = awaitNow.test(write.start().apply(cache.in(call)));
             if (!write.isLoad()) {

@@ -3,6 +3,7 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.cli.dev.cluster.LocalCluster;
 import io.concord.cli.dev.cluster.ServerCertificates;
 import io.concord.cli.dev.keys.TokenGroup;
@@ -13,7 +14,6 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.protocol.batch.BatchOperation;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.StoreConnection;

@@ -2,6 +2,7 @@ package io.concord.it;
 
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -14,7 +15,6 @@ import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.StoreConnection;

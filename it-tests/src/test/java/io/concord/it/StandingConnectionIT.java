@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
@@ -21,7 +22,6 @@ import io.concord.core.protocol.batch.ConnectionAnswer;
 import io.concord.core.protocol.batch.ConnectionRequest;
 import io.concord.core.protocol.batch.SingleRequest;
 import io.concord.it.cache.LossyProxy;
-import io.concord.cache.operation.Exceptions;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.Request;
 import java.io.IOException;

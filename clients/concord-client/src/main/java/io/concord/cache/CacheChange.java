@@ -1,10 +1,10 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Stages;
-import io.concord.cache.store.Scope;
 import io.concord.cache.store.Relay;
 import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.Put;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,90 +1,112 @@
 package io.concord.cache;
 
-import io.concord.jcache.api.ResultMode;
-import io.concord.jcache.api.ConcordCache;
-import io.concord.cache.shared.SharedValues;
 import io.concord.cache.local.LocalCaches;
-import io.concord.cache.setup.SetupResolver;
-import io.concord.cache.operation.NearReads;
-import io.concord.cache.operation.CacheWiring;
-import io.concord.core.protocol.client.InstanceReport;
-import io.concord.jcache.api.CachedResults;
-import io.concord.jcache.api.NearCacheStatistics;
-import io.concord.jcache.api.OnUnavailable;
-import io.concord.jcache.api.ResultPolicy;
 import io.concord.cache.local.LocalEntries;
 import io.concord.cache.local.LocalSearch;
 import io.concord.cache.local.Subscription;
-import io.concord.cache.statistics.Reporter;
+import io.concord.cache.operation.CacheWiring;
 import io.concord.cache.operation.Call;
 import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.operation.NearReads;
+import io.concord.cache.setup.SetupResolver;
+import io.concord.cache.shared.SharedValues;
+import io.concord.cache.statistics.Reporter;
+import io.concord.core.protocol.client.InstanceReport;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.api.NearCacheStatistics;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.ResultPolicy;
 import io.concord.settings.NearSettings;
 import java.util.Locale;
-import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles the engine for one cache. Each adapter gets its own {@link CachedResults}; those with local values share them. Thread-safe. */
 public final class CacheEngine {
- private final ConcordCache<?, ?> cache;
- private final CacheWiring<?, ?> wiring;
- private final SetupResolver settings;
- private final LocalCaches localCaches;
- private final EvictionRetries evictionRetries;
- private volatile @Nullable Subscription subscription;
+    private final ConcordCache<?, ?> cache;
+    private final CacheWiring<?, ?> wiring;
+    private final SetupResolver settings;
+    private final LocalCaches localCaches;
+    private final EvictionRetries evictionRetries;
+    private volatile @Nullable Subscription subscription;
 
- /** The caches of a manager share the last two arguments. */
- public CacheEngine(ConcordCache<?, ?> cache, CacheWiring<?, ?> wiring, SetupResolver settings, LocalCaches localCaches, EvictionRetries evictionRetries) {
-  this.cache = cache; this.wiring = wiring; this.settings = settings; this.localCaches = localCaches; this.evictionRetries = evictionRetries;
- }
+    /** The caches of a manager share the last two arguments. */
+    public CacheEngine(
+            ConcordCache<?, ?> cache,
+            CacheWiring<?, ?> wiring,
+            SetupResolver settings,
+            LocalCaches localCaches,
+            EvictionRetries evictionRetries) {
+        this.cache = cache;
+        this.wiring = wiring;
+        this.settings = settings;
+        this.localCaches = localCaches;
+        this.evictionRetries = evictionRetries;
+    }
 
- /** @param background runs its steps on the threads of the manager */
- public CachedResults results(ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies) {
-  var cluster = new ClusterEntries(cache, background, policy.keyPrefix(), localCaches.stamps(), settings.keepsEntries());
-  var local = localEntries(cluster, settings.mode(policy));
-  var state = new ResultState(local == null ? cluster : local, policy, evictionRetries);
-  if (local == null) {
-    settings.noteShared();
-    wiring.store().opening().endDelay();
-  } else {
-    cluster.activity().answerWith(new LocalSearch(local, cluster.activity())::answer);
-    local.deliverFrom(state);
-  }
-  var values = new ValueSwitch(new SharedValues(cluster, copies, state), local, state);
-  var parts = new Results.Parts(new ResultParts(cluster, local, state), values, new SharedLoads(state), settings.current().isPrivate());
-  return new Results(parts, policy, false);
- }
+    /** @param background runs its steps on the threads of the manager */
+    public CachedResults results(ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies) {
+        var cluster = new ClusterEntries(
+                cache, background, policy.keyPrefix(), localCaches.stamps(), settings.keepsEntries());
+        var local = localEntries(cluster, settings.mode(policy));
+        var state = new ResultState(local == null ? cluster : local, policy, evictionRetries);
+        if (local == null) {
+            settings.noteShared();
+            wiring.store().opening().endDelay();
+        } else {
+            cluster.activity().answerWith(new LocalSearch(local, cluster.activity())::answer);
+            local.deliverFrom(state);
+        }
+        var values = new ValueSwitch(new SharedValues(cluster, copies, state), local, state);
+        var parts = new Results.Parts(
+                new ResultParts(cluster, local, state),
+                values,
+                new SharedLoads(state),
+                settings.current().isPrivate());
+        return new Results(parts, policy, false);
+    }
 
- private @Nullable LocalEntries localEntries(ClusterEntries cluster, ResultMode mode) {
-  if (!mode.isLocal()) { return null; }
-  if (cluster.hasLoaderOrWriter()) {
-    System.getLogger(CacheEngine.class.getName()).log(System.Logger.Level.WARNING, "values=local has no effect on cache '" + cache.getName() + "': it has a loader or a writer");
-    return null;
-  }
-  return new LocalEntries(cluster, subscription(), settings.current(), mode.onUnavailable() == OnUnavailable.STALE);
- }
+    private @Nullable LocalEntries localEntries(ClusterEntries cluster, ResultMode mode) {
+        if (!mode.isLocal()) {
+            return null;
+        }
+        if (cluster.hasLoaderOrWriter()) {
+            System.getLogger(CacheEngine.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "values=local has no effect on cache '" + cache.getName()
+                                    + "': it has a loader or a writer");
+            return null;
+        }
+        return new LocalEntries(
+                cluster, subscription(), settings.current(), mode.onUnavailable() == OnUnavailable.STALE);
+    }
 
- public boolean hasLocalValues() { return subscription != null; }
+    public boolean hasLocalValues() {
+        return subscription != null;
+    }
 
- private synchronized Subscription subscription() {
-  var made = subscription;
-  if (made == null) {
-    made = new Subscription(localCaches, wiring.store().namespace(), wiring.store().opening(), settings.current());
-    wiring.statistics().countEvictionsBy(made.cache()::evictions);
-    made.cache().countIn(wiring.statistics().activity());
-    subscription = made;
-  }
-  return made;
- }
+    private synchronized Subscription subscription() {
+        var made = subscription;
+        if (made == null) {
+            made = new Subscription(
+                    localCaches, wiring.store().namespace(), wiring.store().opening(), settings.current());
+            wiring.statistics().countEvictionsBy(made.cache()::evictions);
+            made.cache().countIn(wiring.statistics().activity());
+            subscription = made;
+        }
+        return made;
+    }
 
-/** Returns the counters of the local values, or those of the near cache if there are none. */
+    /** Returns the counters of the local values, or those of the near cache if there are none. */
     public NearCacheStatistics statistics() {
         var made = subscription;
         return made == null ? wiring.store().near() : made.cache();
     }
 
     public void reportTo(Reporter reporter) {
-        reporter.add(
-                wiring.store().namespace(), wiring.statistics().activity(), this::status);
+        reporter.add(wiring.store().namespace(), wiring.statistics().activity(), this::status);
     }
 
     private Reporter.Status status() {

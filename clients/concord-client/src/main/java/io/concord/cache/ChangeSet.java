@@ -1,13 +1,13 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Stages;
-import io.concord.cache.store.Scope;
+import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.store.Relay;
+import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.ResultStore.Held;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
-import io.concord.cache.CacheChange.AfterRollback;
-import io.concord.cache.store.ResultStore.Held;
-import io.concord.cache.store.ResultStore.EntrySlot;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -349,7 +349,8 @@ public final class ChangeSet implements CacheTransaction.Changes {
         }
         filledLocally.forEach(target -> target.cache().dropLocally(target.scope()));
         filledLocally.stream().filter(target -> !target.cache().store.isLocal()).forEach(filled::add);
-        filled.forEach(target -> changes.putIfAbsent(target, CacheChange.evicting(target.cache(), target.scope(), null)));
+        filled.forEach(
+                target -> changes.putIfAbsent(target, CacheChange.evicting(target.cache(), target.scope(), null)));
     }
 
     /** A change whose caller does not wait for it any more leaves its failure to the policy. */

@@ -1,9 +1,9 @@
 package io.concord.cache;
 
-import io.concord.spi.Failures;
-import io.concord.cache.store.Stages;
-import io.concord.cache.store.Scope;
 import io.concord.cache.store.Relay;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
+import io.concord.spi.Failures;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Stages;
-import io.concord.cache.store.Scope;
 import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

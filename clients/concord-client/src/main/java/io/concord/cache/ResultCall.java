@@ -1,20 +1,20 @@
 package io.concord.cache;
 
-import io.concord.spi.Failures;
-import io.concord.cache.store.Stages;
-import io.concord.cache.store.Scope;
-import io.concord.core.model.Key;
-import io.concord.jcache.api.CacheTransaction;
-import io.concord.jcache.api.CacheTransaction.Outcome;
-import io.concord.jcache.api.CallContext;
-import io.concord.jcache.api.ChangeGroup;
 import io.concord.cache.CacheChange.AfterRollback;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.LoadOwner;
 import io.concord.cache.store.ResultStore.Put;
 import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
+import io.concord.core.model.Key;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.ChangeGroup;
+import io.concord.spi.Failures;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -251,7 +251,8 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Runs a conditional write of the entry, once this instance's earlier changes are settled. A waiting change is sent first. */
-    public CompletionStage<FillResult> create(EntrySlot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
+    public CompletionStage<FillResult> create(
+            EntrySlot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
         var scope = slot.scope();
         var transaction = call.transaction();
         var own = ownState(slot);
@@ -289,8 +290,8 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     /** Evicts another name of a key. */
-public CompletionStage<Boolean> evictAlias(Key name, Supplier<CompletionStage<Boolean>> removal) {
-return submit(CacheChange.evicting(cache, new Scope.One(name), removal), true);
+    public CompletionStage<Boolean> evictAlias(Key name, Supplier<CompletionStage<Boolean>> removal) {
+        return submit(CacheChange.evicting(cache, new Scope.One(name), removal), true);
     }
 
     /** See {@link io.concord.jcache.api.CachedResults#expectChange}. */

@@ -1,8 +1,8 @@
 package io.concord.cache;
 
 import io.concord.cache.local.LocalEntries;
-import io.concord.jcache.api.CachedResults;
 import io.concord.cache.operation.ClusterEntries;
+import io.concord.jcache.api.CachedResults;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param local null if the values are shared
  */
 public record ResultParts(ClusterEntries cluster, @Nullable LocalEntries local, ResultState state) {
-    
 
-    interface Source { ResultParts parts(); }
+    interface Source {
+        ResultParts parts();
+    }
 
-public static ResultParts of(CachedResults results) {
+    public static ResultParts of(CachedResults results) {
         return ((Source) results).parts();
     }
 }

@@ -1,16 +1,15 @@
 package io.concord.cache;
 
-import io.concord.spi.Failures;
-import io.concord.cache.store.Stages;
 import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.Scope;
 import io.concord.cache.store.ResultStore;
-import io.concord.core.model.Key;
-import io.concord.jcache.api.ResultPolicy;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.LoadOwner;
 import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
+import io.concord.jcache.api.ResultPolicy;
+import io.concord.spi.Failures;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +59,7 @@ public final class ResultState implements OwnWrites {
     }
 
     @Override
-public ResultPolicy policy() {
+    public ResultPolicy policy() {
         return policy;
     }
 
@@ -77,8 +76,6 @@ public ResultPolicy policy() {
     public boolean isSettled(Scope scope) {
         return !writes.concern(scope) && failed.isEmpty();
     }
-
-    
 
     /** Does not count the read. */
     CompletionStage<ReadResult> read(EntrySlot slot, Supplier<CompletionStage<ReadResult>> read) {
@@ -228,7 +225,7 @@ public ResultPolicy policy() {
     }
 
     @Override
-public CompletionStage<?> flush() {
+    public CompletionStage<?> flush() {
         return whenSettled(Scope.ALL);
     }
 }

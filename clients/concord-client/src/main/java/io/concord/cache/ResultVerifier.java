@@ -1,23 +1,22 @@
 package io.concord.cache;
 
+import io.concord.cache.objects.ValueDigest;
 import io.concord.cache.store.ResultStore.EntrySlot;
-import java.util.function.Function;
-import io.concord.jcache.api.CachedResults;
+import io.concord.cache.store.Scope;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.readable.ReadableKey;
+import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.HitVerifier;
-import io.concord.cache.objects.ValueDigest;
-import io.concord.cache.store.Scope;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,9 @@ final class ResultVerifier implements HitVerifier {
     private static final int SUSPECTS_MAX = 1_000;
     private static final int PATHS_MAX = 3;
 
-    private final CachedResults results; private final ResultParts parts; private final Function<Object, EntrySlot> slots;
+    private final CachedResults results;
+    private final ResultParts parts;
+    private final Function<Object, EntrySlot> slots;
     private final String cache;
     private final boolean isPrivate;
     private final LongSupplier clock;
@@ -48,7 +49,11 @@ final class ResultVerifier implements HitVerifier {
     private record Suspect(Run run, long nanoTime) {}
 
     /** @param results a view that belongs to no transaction */
-ResultVerifier(CachedResults results, Function<Object, EntrySlot> slots, boolean isPrivate) { this.results = results; this.parts = ResultParts.of(results); this.slots = slots; this.cache = parts.cluster().name();
+    ResultVerifier(CachedResults results, Function<Object, EntrySlot> slots, boolean isPrivate) {
+        this.results = results;
+        this.parts = ResultParts.of(results);
+        this.slots = slots;
+        this.cache = parts.cluster().name();
         this.isPrivate = isPrivate;
         this.clock = parts.cluster().background().wiring().store().connection()::nanoTime;
     }

@@ -1,38 +1,33 @@
 package io.concord.cache;
 
-import io.concord.spi.Failures;
+import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.CallerThread;
+import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.ResultStore.FillResult;
+import io.concord.cache.store.ResultStore.ReadResult;
+import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.cache.store.ValueStore;
-import io.concord.jcache.api.LocalState;
-import java.util.OptionalLong;
-import java.util.Optional;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCacheException;
 import io.concord.jcache.api.HitVerifier;
+import io.concord.jcache.api.LocalState;
 import io.concord.jcache.api.ResultPolicy;
-import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
-import io.concord.cache.near.NearCache;
-import io.concord.cache.store.Caller;
-import io.concord.cache.store.CallerThread;
-import io.concord.cache.operation.NearReads;
-import io.concord.cache.operation.ClusterEntries;
-import io.concord.cache.store.ResultStore.FillResult;
-import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.EntrySlot;
-import io.concord.cache.store.Scope;
+import io.concord.spi.Failures;
 import java.util.Collection;
-import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,30 +35,45 @@ import org.jspecify.annotations.Nullable;
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
 final class Results implements CachedResults, ResultParts.Source {
-private static final Object ABSENT = new Object();
+    private static final Object ABSENT = new Object();
 
-private final Parts cache;
-private final CallContext call;
+    private final Parts cache;
+    private final CallContext call;
 
-/** Whether this is the view {@link #forDirectPuts}. */
-private final boolean hasDirectPuts;
+    /** Whether this is the view {@link #forDirectPuts}. */
+    private final boolean hasDirectPuts;
 
-/** The parts that all views of a cache share. */
-record Parts(ResultParts stores, ValueSwitch values, SharedLoads loads, boolean isPrivate) {}
+    /** The parts that all views of a cache share. */
+    record Parts(ResultParts stores, ValueSwitch values, SharedLoads loads, boolean isPrivate) {}
 
-Results(Parts cache, CallContext call, boolean hasDirectPuts) { this.cache = cache; this.call = call; this.hasDirectPuts = hasDirectPuts; }
+    Results(Parts cache, CallContext call, boolean hasDirectPuts) {
+        this.cache = cache;
+        this.call = call;
+        this.hasDirectPuts = hasDirectPuts;
+    }
 
-private ValueStore values() { return cache.values().current(); }
+    private ValueStore values() {
+        return cache.values().current();
+    }
 
-private ClusterEntries entries() { return cache.stores().cluster(); }
+    private ClusterEntries entries() {
+        return cache.stores().cluster();
+    }
 
-private ResultState state() { return cache.stores().state(); }
+    private ResultState state() {
+        return cache.stores().state();
+    }
 
-private ResultPolicy policy() { return state().policy(); }
+    private ResultPolicy policy() {
+        return state().policy();
+    }
 
-private Caller steps() { return entries().background().where(); }
+    private Caller steps() {
+        return entries().background().where();
+    }
 
-@Override public CachedResults in(CallContext context) {
+    @Override
+    public CachedResults in(CallContext context) {
         return new Results(cache, context, hasDirectPuts);
     }
 
@@ -80,16 +90,24 @@ private Caller steps() { return entries().background().where(); }
     @Override
     public HitVerifier verifier() {
         var outsideOfCalls = new CallContext.Fixed(null, OptionalLong.empty(), Object.class, false, false);
-return new ResultVerifier(in(outsideOfCalls), key -> values().slot(key, steps(), outsideOfCalls), cache.isPrivate()); }
+        return new ResultVerifier(
+                in(outsideOfCalls), key -> values().slot(key, steps(), outsideOfCalls), cache.isPrivate());
+    }
 
-@Override
-public Optional<LocalState> localState() { return cache.values().localState(); }
+    @Override
+    public Optional<LocalState> localState() {
+        return cache.values().localState();
+    }
 
-@Override
-public boolean isLocal() { return cache.values().isLocal(); }
+    @Override
+    public boolean isLocal() {
+        return cache.values().isLocal();
+    }
 
-@Override
-public CompletionStage<?> whenReady() { return isLocal() ? refreshStamp() : Stages.DONE; }
+    @Override
+    public CompletionStage<?> whenReady() {
+        return isLocal() ? refreshStamp() : Stages.DONE;
+    }
 
     private ResultCall rules() {
         return new ResultCall(state(), call, hasDirectPuts);
@@ -97,15 +115,20 @@ public CompletionStage<?> whenReady() { return isLocal() ? refreshStamp() : Stag
 
     @Override
     public ResultParts parts() {
-        return cache.stores(); }
+        return cache.stores();
+    }
 
-private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
- return ResultCall.hasPrivateState(call) ? null : values().readFromMemory(key, call, ifAbsent);
-}
+    private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
+        return ResultCall.hasPrivateState(call) ? null : values().readFromMemory(key, call, ifAbsent);
+    }
 
     @Override
     public @Nullable Object get(Object key) {
-        var found = readFromMemory(key, ABSENT); if (found == null) { return awaitRead(key); } return found == ABSENT ? null : found;
+        var found = readFromMemory(key, ABSENT);
+        if (found == null) {
+            return awaitRead(key);
+        }
+        return found == ABSENT ? null : found;
     }
 
     private @Nullable Object awaitRead(Object key) {
@@ -155,14 +178,17 @@ private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
     }
 
     private CompletionStage<Object> read(Object key, Caller caller) {
-        var slot = readable(values(), key, caller); return slot == null
+        var slot = readable(values(), key, caller);
+        return slot == null
                 ? CompletableFuture.completedFuture(null)
                 : rules().read(slot).thenApply(ReadResult::value);
     }
 
     private CompletionStage<Object> load(Object key, Caller caller, Supplier<CompletionStage<Object>> untimed) {
         Supplier<CompletionStage<Object>> loader = () -> entries().activity().timed(untimed);
-        var values = values(); var slot = readable(values, key, caller); var kept = slot == null ? key : values.keyForLoad(slot);
+        var values = values();
+        var slot = readable(values, key, caller);
+        var kept = slot == null ? key : values.keyForLoad(slot);
         if (kept != key) {
             slot = readable(values, kept, caller);
         }
@@ -172,7 +198,9 @@ private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
     }
 
     /** Returns null if the key cannot be stored and that counts as a miss. */
-    private @Nullable EntrySlot readable(ValueStore values, Object key, Caller caller) { try { return values.slotToRead(key, caller, call);
+    private @Nullable EntrySlot readable(ValueStore values, Object key, Caller caller) {
+        try {
+            return values.slotToRead(key, caller, call);
         } catch (UnsupportedKeyException e) {
             entries().count(false, System.nanoTime());
             entries().notRead(e);
@@ -192,7 +220,14 @@ private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
     }
 
     /** If the key is not cached here, removes the entries that other clients may have for it, and then fails. */
-    private <T> CompletionStage<T> change(Object key, @Nullable Object value, Function<EntrySlot, CompletionStage<T>> change) { var values = values(); try { var slot = hasDirectPuts && value != null ? values.slotToPut(key, value, steps(), call) : values.slot(key, steps(), call); var aliases = values.aliases(slot);
+    private <T> CompletionStage<T> change(
+            Object key, @Nullable Object value, Function<EntrySlot, CompletionStage<T>> change) {
+        var values = values();
+        try {
+            var slot = hasDirectPuts && value != null
+                    ? values.slotToPut(key, value, steps(), call)
+                    : values.slot(key, steps(), call);
+            var aliases = values.aliases(slot);
             return aliases.isEmpty()
                     ? change.apply(slot)
                     : evictAll(key, aliases).thenCombine(change.apply(slot), (evicted, result) -> result);
@@ -201,24 +236,27 @@ private @Nullable Object readFromMemory(Object key, @Nullable Object ifAbsent) {
         }
     }
 
-    
-
     private CompletionStage<?> evictAll(Object key, Collection<Key> names) {
         return CompletableFuture.allOf(names.stream()
-                .map(name -> rules().evictAlias(name, () -> values().removeAlias(key, name)).toCompletableFuture())
+                .map(name -> rules().evictAlias(name, () -> values().removeAlias(key, name))
+                        .toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
-public void expectChange(@Nullable Object key, boolean isCertain) {
- var values = values();
- if (!isLocal()) { return; }
- if (key == null) { rules().plan(Scope.ALL, isCertain); } else {
-  var slot = values.slot(key, steps(), call);
-  rules().plan(slot.scope(), isCertain);
-  values.aliases(slot).forEach(alias -> rules().plan(new Scope.One(alias), isCertain));
- }
-}
+    public void expectChange(@Nullable Object key, boolean isCertain) {
+        var values = values();
+        if (!isLocal()) {
+            return;
+        }
+        if (key == null) {
+            rules().plan(Scope.ALL, isCertain);
+        } else {
+            var slot = values.slot(key, steps(), call);
+            rules().plan(slot.scope(), isCertain);
+            values.aliases(slot).forEach(alias -> rules().plan(new Scope.One(alias), isCertain));
+        }
+    }
 
     @Override
     public Supplier<@Nullable Object> snapshotKey(Object key) {
@@ -250,8 +288,7 @@ public void expectChange(@Nullable Object key, boolean isCertain) {
         return policy().isOffline()
                 ? CompletableFuture.completedFuture(false)
                 : values().refreshStamp()
-                        .handle((done, failure) -> failure == null
-                                || policy().isMiss(Failures.cause(failure)));
+                        .handle((done, failure) -> failure == null || policy().isMiss(Failures.cause(failure)));
     }
 
     @Override
@@ -282,14 +319,14 @@ public void expectChange(@Nullable Object key, boolean isCertain) {
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
         var tags = policy().tags(key, value);
         try {
-            var values = values(); var slot = values.slotToCreate(key, steps(), call);
-            return rules().create(slot, value, () -> values.create(slot, value, tags)).thenApply(FillResult::existing);
+            var values = values();
+            var slot = values.slotToCreate(key, steps(), call);
+            return rules().create(slot, value, () -> values.create(slot, value, tags))
+                    .thenApply(FillResult::existing);
         } catch (UnsupportedKeyException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
-
-    
 
     @Override
     public CompletionStage<Boolean> evict(Object key) {

@@ -1,12 +1,12 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Stages;
-import io.concord.cache.store.Scope;
 import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.ResultStore.LoadOwner;
+import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.store.ResultStore.LoadOwner;
-import io.concord.cache.store.ResultStore.EntrySlot;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

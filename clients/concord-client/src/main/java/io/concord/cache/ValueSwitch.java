@@ -19,13 +19,21 @@ final class ValueSwitch {
     ValueSwitch(SharedValues shared, @Nullable LocalEntries entries, OwnWrites writes) {
         this.shared = shared;
         this.entries = entries;
-        this.local = entries == null ? null : new LocalValues(entries, writes, () -> isLocal() ? Optional.empty() : Optional.of(shared));
+        this.local = entries == null
+                ? null
+                : new LocalValues(entries, writes, () -> isLocal() ? Optional.empty() : Optional.of(shared));
     }
 
-    boolean isLocal() { return entries != null && entries.isLocal(); }
+    boolean isLocal() {
+        return entries != null && entries.isLocal();
+    }
 
     /** An operation asks once, because the answer can change at any time. */
-    ValueStore current() { return local != null && isLocal() ? local : shared; }
+    ValueStore current() {
+        return local != null && isLocal() ? local : shared;
+    }
 
-    Optional<LocalState> localState() { return Optional.ofNullable(local).map(LocalValues::state); }
+    Optional<LocalState> localState() {
+        return Optional.ofNullable(local).map(LocalValues::state);
+    }
 }

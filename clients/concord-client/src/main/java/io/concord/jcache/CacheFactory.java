@@ -1,10 +1,5 @@
 package io.concord.jcache;
 
-import io.concord.core.model.InvalidValueException;
-import io.concord.core.model.Namespace;
-import io.concord.jcache.api.ConcordCache;
-import io.concord.jcache.event.CacheListeners;
-import io.concord.jcache.event.EventSource;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.near.NearLimits;
@@ -13,11 +8,16 @@ import io.concord.cache.operation.CacheWiring;
 import io.concord.cache.operation.EntryStore;
 import io.concord.cache.operation.ExpiryRules;
 import io.concord.cache.operation.KeyLanes;
-import io.concord.cache.operation.NearReads;
 import io.concord.cache.operation.NamespaceOpening;
+import io.concord.cache.operation.NearReads;
 import io.concord.cache.operation.ReadThrough;
 import io.concord.cache.operation.WriteThrough;
 import io.concord.cache.setup.CacheSetup;
+import io.concord.core.model.InvalidValueException;
+import io.concord.core.model.Namespace;
+import io.concord.jcache.api.ConcordCache;
+import io.concord.jcache.event.CacheListeners;
+import io.concord.jcache.event.EventSource;
 import io.concord.transport.SharedWatch;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.concord.jcache;
 
-import io.concord.core.model.Key;
-import io.concord.core.model.KeyRange;
 import io.concord.cache.operation.EntryStore;
 import io.concord.cache.operation.PlainEntry;
 import io.concord.cache.operation.Reads;
+import io.concord.core.model.Key;
+import io.concord.core.model.KeyRange;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;

@@ -1,8 +1,13 @@
 package io.concord.jcache;
 
-import io.concord.jcache.event.CacheListeners;
-import javax.cache.CacheException;
 import io.concord.cache.CacheEngine;
+import io.concord.cache.operation.Call;
+import io.concord.cache.operation.Conditions;
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.operation.Reads;
+import io.concord.cache.operation.Removals;
+import io.concord.cache.operation.Writes;
+import io.concord.cache.statistics.Reporter;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Tags;
 import io.concord.jcache.api.CachedResults;
@@ -14,13 +19,7 @@ import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
 import io.concord.jcache.api.VersionedValue;
-import io.concord.cache.statistics.Reporter;
-import io.concord.cache.operation.Call;
-import io.concord.cache.operation.Conditions;
-import io.concord.cache.operation.EntryState;
-import io.concord.cache.operation.Reads;
-import io.concord.cache.operation.Removals;
-import io.concord.cache.operation.Writes;
+import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.processor.Invocations;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import javax.cache.CacheException;
 import javax.cache.CacheManager;
 import javax.cache.configuration.CacheEntryListenerConfiguration;
 import javax.cache.configuration.Configuration;
@@ -42,7 +42,8 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     ClusteredCache(ConcordCacheManager manager, OpenCache<K, V> open) {
         super(open);
         this.manager = manager;
-        this.engine = new CacheEngine(this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries);
+        this.engine =
+                new CacheEngine(this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries);
     }
 
     void reportTo(Reporter reporter) {
@@ -95,7 +96,9 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public void registerCacheEntryListener(CacheEntryListenerConfiguration<K, V> configuration) {
         open.lifeCycle().requireOpen();
-        if (engine.hasLocalValues()) { throw new CacheException(CacheListeners.unheard(getName())); }
+        if (engine.hasLocalValues()) {
+            throw new CacheException(CacheListeners.unheard(getName()));
+        }
         open.configuration().add(Objects.requireNonNull(configuration, "configuration"));
         try {
             open.listeners().register(configuration);
@@ -295,9 +298,12 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     public CachedResults results(ResultPolicy policy) {
         var untyped = (ClusteredCache<Object, Object>) this;
         var results = engine.results(policy, untyped.background(), untyped.open.local());
-var listeners = open.configuration().copy().getCacheEntryListenerConfigurations();
-if (engine.hasLocalValues() && listeners.iterator().hasNext()) { System.getLogger(CacheEngine.class.getName()).log(System.Logger.Level.WARNING, CacheListeners.unheard(getName())); }
-return results;
+        var listeners = open.configuration().copy().getCacheEntryListenerConfigurations();
+        if (engine.hasLocalValues() && listeners.iterator().hasNext()) {
+            System.getLogger(CacheEngine.class.getName())
+                    .log(System.Logger.Level.WARNING, CacheListeners.unheard(getName()));
+        }
+        return results;
     }
 
     @Override

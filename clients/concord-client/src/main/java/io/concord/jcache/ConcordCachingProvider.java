@@ -1,7 +1,7 @@
 package io.concord.jcache;
 
-import io.concord.jcache.api.ConcordCaches;
 import io.concord.cache.local.LocalCaches;
+import io.concord.jcache.api.ConcordCaches;
 import io.concord.settings.ClientSettings;
 import java.net.URI;
 import java.util.ArrayList;

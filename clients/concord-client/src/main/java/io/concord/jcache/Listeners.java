@@ -1,8 +1,8 @@
 package io.concord.jcache;
 
-import io.concord.jcache.event.CacheListeners;
-import io.concord.cache.store.CallerThread;
 import io.concord.cache.operation.NamespaceOpening;
+import io.concord.cache.store.CallerThread;
+import io.concord.jcache.event.CacheListeners;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

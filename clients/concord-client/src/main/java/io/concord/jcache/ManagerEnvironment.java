@@ -1,12 +1,12 @@
 package io.concord.jcache;
 
+import io.concord.cache.operation.Exceptions;
+import io.concord.cache.setup.SetupResolver;
+import io.concord.cache.statistics.Reporter;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
-import io.concord.cache.statistics.Reporter;
-import io.concord.cache.operation.Exceptions;
-import io.concord.cache.setup.SetupResolver;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.IllegalSettingsException;

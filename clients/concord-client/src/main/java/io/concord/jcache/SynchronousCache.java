@@ -1,13 +1,13 @@
 package io.concord.jcache;
 
-import io.concord.core.model.KeyRange;
-import io.concord.core.model.Tags;
 import io.concord.cache.operation.Call;
-import io.concord.cache.store.CallerThread;
 import io.concord.cache.operation.Conditions;
 import io.concord.cache.operation.Reads;
 import io.concord.cache.operation.Removals;
 import io.concord.cache.operation.Writes;
+import io.concord.cache.store.CallerThread;
+import io.concord.core.model.KeyRange;
+import io.concord.core.model.Tags;
 import io.concord.jcache.processor.Invocations;
 import java.util.Iterator;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.concord.transport;
 
+import io.concord.cache.local.Subscription;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Hold;
@@ -8,7 +9,6 @@ import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.client.ClientInstance;
-import io.concord.cache.local.Subscription;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.EmbeddedAddress;
 import io.concord.spi.EmbeddedLink;
@@ -205,7 +205,8 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private CompletionStage<Outcome> besideBatches(BatchOperation.Read read) {
         var generation = http.cluster().current();
         return loans.send(
-                        PendingOperation.of(read), read.stale() ? UnbatchedRequests.TIMEOUT_NANOS : UnbatchedRequests.HOLD_NANOS)
+                        PendingOperation.of(read),
+                        read.stale() ? UnbatchedRequests.TIMEOUT_NANOS : UnbatchedRequests.HOLD_NANOS)
                 .whenComplete((outcome, failure) -> {
                     if (outcome instanceof BatchOutcome.Changed changed) {
                         dispatcher.raiseStamp(generation.clientStamp(changed.stamp()));

@@ -2,11 +2,11 @@ package io.concord.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.store.ResultStore.Put;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.store.ResultStore.Put;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,7 +104,10 @@ class ChangeSetTest {
         link.splits = 1;
 
         set.add(CacheChange.evicting(state, link.slot(0).scope(), null));
-        set.add(hasNote ? CacheChange.noting(state, mark, () -> link.discard(mark)) : CacheChange.evicting(state, mark, null));
+        set.add(
+                hasNote
+                        ? CacheChange.noting(state, mark, () -> link.discard(mark))
+                        : CacheChange.evicting(state, mark, null));
         set.beforeCommit();
         int firstAttempt = link.batches;
         cluster.run();

@@ -1,8 +1,8 @@
 package io.concord.cache;
 
-import io.concord.cache.store.Scope;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.store.Scope;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
 package io.concord.cache;
 
-import io.concord.spi.Failures;
-import io.concord.cache.store.Stages;
 import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.spi.Failures;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.concord.jcache;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class ClientArchitectureTest {
     private static final JavaClasses CLIENT = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages( "io.concord.cache",
+            .importPackages(
+                    "io.concord.cache",
                     "io.concord.jcache",
                     "io.concord.client",
                     "io.concord.transport",
@@ -51,7 +52,8 @@ class ClientArchitectureTest {
                         // The exceptions of the protocol's codecs.
                         "io.concord.core.format..",
                         "io.concord.core.model..",
-                        "io.concord.core.operation..", "io.concord.cache..",
+                        "io.concord.core.operation..",
+                        "io.concord.cache..",
                         "io.concord.jcache..",
                         "io.concord.settings..",
                         "io.concord.spi..",
@@ -78,30 +80,56 @@ class ClientArchitectureTest {
     void only_the_adapters_and_the_engine_use_the_packages_of_caches() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.concord.jcache..", "io.concord.cache..").should().dependOnClassesThat().resideInAnyPackage("io.concord.jcache..", "io.concord.cache..").check(CLIENT); }
+                .resideOutsideOfPackages("io.concord.jcache..", "io.concord.cache..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.concord.jcache..", "io.concord.cache..")
+                .check(CLIENT);
+    }
 
-/** Two packages of the provider are below the engine: the names of the API are released, and those of the codec are stored. */
-@Test
-void calls_go_from_the_adapters_through_the_engine_to_local_or_shared_values() {
- layeredArchitecture().consideringOnlyDependenciesInLayers()
-  .layer("adapters").definedBy(resideInAPackage("io.concord.jcache..").and(not(resideInAnyPackage("io.concord.jcache.api", "io.concord.jcache.codec"))))
-  .layer("engine").definedBy("io.concord.cache")
-  .layer("local").definedBy("io.concord.cache.local")
-  .layer("shared").definedBy("io.concord.cache.shared")
-  .layer("below").definedBy(resideInAnyPackage("io.concord.cache.*..", "io.concord.jcache.api", "io.concord.jcache.codec").and(not(resideInAnyPackage("..cache.local", "..cache.shared"))))
-  .whereLayer("adapters").mayNotBeAccessedByAnyLayer()
-  .whereLayer("engine").mayOnlyBeAccessedByLayers("adapters")
-  .whereLayer("local").mayOnlyAccessLayers("below")
-  .whereLayer("shared").mayOnlyAccessLayers("below")
-  .whereLayer("below").mayNotAccessAnyLayer()
-  .check(CLIENT);
-}
+    /** Two packages of the provider are below the engine: the names of the API are released, and those of the codec are stored. */
+    @Test
+    void calls_go_from_the_adapters_through_the_engine_to_local_or_shared_values() {
+        layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .layer("adapters")
+                .definedBy(resideInAPackage("io.concord.jcache..")
+                        .and(not(resideInAnyPackage("io.concord.jcache.api", "io.concord.jcache.codec"))))
+                .layer("engine")
+                .definedBy("io.concord.cache")
+                .layer("local")
+                .definedBy("io.concord.cache.local")
+                .layer("shared")
+                .definedBy("io.concord.cache.shared")
+                .layer("below")
+                .definedBy(
+                        resideInAnyPackage("io.concord.cache.*..", "io.concord.jcache.api", "io.concord.jcache.codec")
+                                .and(not(resideInAnyPackage("..cache.local", "..cache.shared"))))
+                .whereLayer("adapters")
+                .mayNotBeAccessedByAnyLayer()
+                .whereLayer("engine")
+                .mayOnlyBeAccessedByLayers("adapters")
+                .whereLayer("local")
+                .mayOnlyAccessLayers("below")
+                .whereLayer("shared")
+                .mayOnlyAccessLayers("below")
+                .whereLayer("below")
+                .mayNotAccessAnyLayer()
+                .check(CLIENT);
+    }
 
-@Test
-void the_rules_of_the_engine_reach_local_and_shared_values_only_through_the_switch() {
- noClasses().that().resideInAPackage("io.concord.cache").and().haveNameNotMatching(".*\\.(CacheEngine|ResultParts|ValueSwitch)")
-  .should().dependOnClassesThat().resideInAnyPackage("io.concord.cache.local", "io.concord.cache.shared").check(CLIENT);
-}
+    @Test
+    void the_rules_of_the_engine_reach_local_and_shared_values_only_through_the_switch() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.concord.cache")
+                .and()
+                .haveNameNotMatching(".*\\.(CacheEngine|ResultParts|ValueSwitch)")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.concord.cache.local", "io.concord.cache.shared")
+                .check(CLIENT);
+    }
 
     @Test
     void transport_and_settings_do_not_use_the_client() {

@@ -1,9 +1,9 @@
 package io.concord.jcache;
 
+import io.concord.cache.local.LocalCaches;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
-import io.concord.cache.local.LocalCaches;
 import io.concord.settings.ClientSettings;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;

@@ -3,6 +3,7 @@ package io.concord.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -23,7 +24,6 @@ import io.concord.core.protocol.batch.BatchResponse;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.TransportSettings;
 import io.concord.transport.runtime.FakeTime;
 import io.concord.transport.runtime.TransportEnvironment;

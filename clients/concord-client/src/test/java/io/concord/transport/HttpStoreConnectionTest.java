@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -17,7 +18,6 @@ import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.TokenSupplier;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.ClusterAddress;
 import io.concord.settings.IllegalSettingsException;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.concord.cache.operation.Exceptions;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.ClusterAddress;
 import io.concord.settings.TlsSettings;

@@ -3,6 +3,7 @@ package io.concord.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -17,7 +18,6 @@ import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.core.protocol.batch.SingleRequest;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.TlsSettings;
 import io.concord.settings.TokenOrigin;

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.concord.cache.operation.Exceptions;
 import io.concord.core.model.Author;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.watch.WatchFrame;
 import io.concord.core.protocol.watch.WatchFrameWriter;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.ClusterAddress;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.concord.jcache;
 
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
@@ -13,7 +14,6 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.api.Values;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.NearSettings;
 import io.concord.transport.HttpStoreConnection;

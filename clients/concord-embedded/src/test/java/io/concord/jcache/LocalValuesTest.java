@@ -3,6 +3,7 @@ package io.concord.jcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.local.Subscription;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
@@ -15,7 +16,6 @@ import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;
-import io.concord.cache.local.Subscription;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.concord.jcache;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Reply;
@@ -7,7 +8,6 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.NearSettings;

@@ -3,12 +3,12 @@ package io.concord.it.hibernate;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.statistics.CacheStatistics;
 import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.it.BesideSharedCluster;
 import io.concord.jcache.hibernate.ConcordRegionFactory;
-import io.concord.cache.statistics.CacheStatistics;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

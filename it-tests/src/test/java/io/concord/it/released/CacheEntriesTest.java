@@ -3,6 +3,7 @@ package io.concord.it.released;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.operation.Exceptions;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -15,7 +16,6 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
-import io.concord.cache.operation.Exceptions;
 import io.concord.settings.ClientSettings;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;

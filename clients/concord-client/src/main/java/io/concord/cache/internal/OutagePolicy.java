@@ -14,17 +14,29 @@ public abstract class OutagePolicy implements ResultPolicy {
     private final ResultMode mode;
     private final Outage outage;
 
-    protected OutagePolicy(String name, ResultMode mode, Outage outage) { this.name = name; this.mode = mode; this.outage = outage; }
+    protected OutagePolicy(String name, ResultMode mode, Outage outage) {
+        this.name = name;
+        this.mode = mode;
+        this.outage = outage;
+    }
 
     @Override
-    public final Optional<ResultMode> mode() { return Optional.of(mode); }
+    public final Optional<ResultMode> mode() {
+        return Optional.of(mode);
+    }
 
     @Override
-    public final boolean isOffline() { return !mode.needsCluster() && outage.isPresent(); }
+    public final boolean isOffline() {
+        return !mode.needsCluster() && outage.isPresent();
+    }
 
     /** Returns whether the failure is that of an outage, and the caller may continue without the cluster. */
-    protected final boolean isToleratedOutage(Throwable failure) { return !mode.needsCluster() && noteOutage(failure); }
+    protected final boolean isToleratedOutage(Throwable failure) {
+        return !mode.needsCluster() && noteOutage(failure);
+    }
 
     /** Returns whether the failure is that of an outage, and records its beginning. */
-    protected final boolean noteOutage(Throwable failure) { return outage.explains(name, failure); }
+    protected final boolean noteOutage(Throwable failure) {
+        return outage.explains(name, failure);
+    }
 }

@@ -1,8 +1,8 @@
 package io.concord.cache.local;
 
-import io.concord.core.operation.Notice;
 import io.concord.cache.local.Outbox.PendingNotice;
 import io.concord.cache.store.Relay;
+import io.concord.core.operation.Notice;
 import io.concord.transport.runtime.Timer;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.concord.cache.local;
 
-import io.concord.spi.Failures;
+import io.concord.cache.local.SubscriberState.Sent;
+import io.concord.cache.operation.NamespaceOpening;
 import io.concord.core.operation.Subscribe;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.local.SubscriberState.Sent;
-import io.concord.cache.operation.NamespaceOpening;
+import io.concord.spi.Failures;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -142,7 +142,6 @@ final class CatchUp {
             waiter.proof().completeExceptionally(Failures.cause(failure));
         }
     }
-
 
     static CompletionException unchecked(Throwable failure) {
         return new CompletionException(Failures.cause(failure));

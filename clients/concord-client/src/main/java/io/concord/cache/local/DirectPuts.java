@@ -1,10 +1,10 @@
 package io.concord.cache.local;
 
+import io.concord.cache.objects.ValueDigest;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.codec.LocalKeys;
-import io.concord.cache.objects.ValueDigest;
-import io.concord.cache.setup.CacheSetup;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.concord.cache.local;
 
+import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.NearCacheStatistics;
-import io.concord.cache.statistics.CacheActivity;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.concord.cache.local;
 
+import io.concord.cache.operation.Stamps;
+import io.concord.cache.store.OwnWrites;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.Tag;
 import io.concord.core.operation.Position;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
-import io.concord.cache.operation.Stamps;
-import io.concord.cache.store.OwnWrites;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
 import java.util.EnumSet;

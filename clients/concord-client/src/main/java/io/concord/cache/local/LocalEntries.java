@@ -2,20 +2,20 @@ package io.concord.cache.local;
 
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
+import io.concord.cache.objects.HeapSize;
+import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.setup.CacheSetup;
+import io.concord.cache.statistics.CacheStatistics;
+import io.concord.cache.store.Caller;
+import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.Relay;
+import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Scope;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.protocol.client.CacheCounts.Count;
-import io.concord.cache.objects.HeapSize;
 import io.concord.jcache.codec.LocalKeys;
-import io.concord.cache.statistics.CacheStatistics;
-import io.concord.cache.store.Caller;
-import io.concord.cache.operation.ClusterEntries;
-import io.concord.cache.store.Relay;
-import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.ResultStore;
-import io.concord.cache.store.Scope;
-import io.concord.cache.setup.CacheSetup;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,17 +107,17 @@ public final class LocalEntries implements ResultStore {
         return subscription.admitsFirstCall() ? CompletableFuture.completedFuture(true) : whenValid();
     }
 
-    
-
     Key name(LocalMap.Entry entry, Object storedKey) {
         var name = entry.name();
         return name != null ? name : keys.name(storedKey).name();
     }
 
     /** Returns the slot of a row, whose adapter handles a cluster that is too old. */
-public LocalSlot slot(Object key, Caller caller, OwnWrites state) { return new LocalSlot(this, state, key, named(key), caller, false, Optional::empty); }
+    public LocalSlot slot(Object key, Caller caller, OwnWrites state) {
+        return new LocalSlot(this, state, key, named(key), caller, false, Optional::empty);
+    }
 
-LocalKeys.Named named(Object key) {
+    LocalKeys.Named named(Object key) {
         cluster.requireOpen();
         var named = keys.name(cluster.stored(Objects.requireNonNull(key, "key")));
         if (!named.isExact() && ambiguousClasses.add(key.getClass())) {
@@ -147,8 +147,6 @@ LocalKeys.Named named(Object key) {
     public boolean isInvalidatedSince(int fingerprint, long stamp) {
         return cache.changed.isChangedSince(fingerprint, stamp);
     }
-
-    
 
     /** Like {@link LocalSlot#replace}, for an immutable key with one name. It saves the time and the memory of that name. */
     public boolean replace(Object storedKey, int fingerprint, Object value, long stamp) {

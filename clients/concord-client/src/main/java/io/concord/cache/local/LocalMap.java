@@ -1,8 +1,8 @@
 package io.concord.cache.local;
 
+import io.concord.cache.near.EvictionOrder;
 import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated.Slot;
-import io.concord.cache.near.EvictionOrder;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

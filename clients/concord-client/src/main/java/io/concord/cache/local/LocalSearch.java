@@ -1,5 +1,7 @@
 package io.concord.cache.local;
 
+import io.concord.cache.objects.LiveObjects;
+import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
@@ -12,9 +14,7 @@ import io.concord.core.protocol.readable.ReadableKey;
 import io.concord.core.protocol.readable.Structure;
 import io.concord.jcache.api.DerivedValue;
 import io.concord.jcache.codec.Labelled;
-import io.concord.cache.objects.LiveObjects;
 import io.concord.jcache.codec.LongKeys;
-import io.concord.cache.statistics.CacheActivity;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,27 +1,27 @@
 package io.concord.cache.local;
 
-import io.concord.jcache.api.CallContext;
-import io.concord.cache.store.ValueStore;
-import java.util.function.Supplier;
-import java.util.Optional;
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
-import io.concord.core.model.Tags;
-import io.concord.jcache.api.DerivedValue;
-import io.concord.jcache.codec.LocalKeys;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.CallerThread;
 import io.concord.cache.store.OwnWrites;
+import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.LoadOwner;
 import io.concord.cache.store.ResultStore.ReadResult;
-import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.Scope;
+import io.concord.cache.store.ValueStore;
+import io.concord.core.model.Tags;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.DerivedValue;
+import io.concord.jcache.codec.LocalKeys;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +32,15 @@ import org.jspecify.annotations.Nullable;
  * @param replacement see {@link LocalValues#LocalValues}
  */
 public record LocalSlot(
-        LocalEntries entries, OwnWrites state, Object key, LocalKeys.Named named, Caller caller, boolean mayBeLoad, Supplier<Optional<ValueStore>> replacement) implements EntrySlot {
- private static final CallContext ANY_TYPE = new CallContext() {};
+        LocalEntries entries,
+        OwnWrites state,
+        Object key,
+        LocalKeys.Named named,
+        Caller caller,
+        boolean mayBeLoad,
+        Supplier<Optional<ValueStore>> replacement)
+        implements EntrySlot {
+    private static final CallContext ANY_TYPE = new CallContext() {};
 
     @Override
     public Scope scope() {
@@ -55,16 +62,19 @@ public record LocalSlot(
         return caller.isWaiting();
     }
 
-    private Optional<EntrySlot> replaced() { return replacement.get().map(other -> other.slot(key, caller, ANY_TYPE)); }
+    private Optional<EntrySlot> replaced() {
+        return replacement.get().map(other -> other.slot(key, caller, ANY_TYPE));
+    }
 
     @Override
     public CompletionStage<ReadResult> read() {
         return entries.whenReadable()
-                .thenCompose(valid -> replaced().map(EntrySlot::read).orElseGet(() -> CompletableFuture.completedFuture(
+                .thenCompose(valid -> replaced()
+                        .map(EntrySlot::read)
+                        .orElseGet(() -> CompletableFuture.completedFuture(
                                 valid
                                         ? new ReadResult(value(), LoadOwner.EACH_INSTANCE)
-                                        : new ReadResult(null, LoadOwner.OFFLINE))
-                        ));
+                                        : new ReadResult(null, LoadOwner.OFFLINE))));
     }
 
     /** Any pending change may concern an ambiguous key. */
@@ -112,7 +122,9 @@ public record LocalSlot(
 
     @Override
     public CompletionStage<FillResult> fill(Object value, Set<String> tags, long stamp, boolean replacing) {
-        var other = replaced(); if (other.isPresent()) { return other.get().fill(value, tags, stamp, replacing);
+        var other = replaced();
+        if (other.isPresent()) {
+            return other.get().fill(value, tags, stamp, replacing);
         }
         var weighed = weighed(value, tags);
         if (!replacing) {
@@ -154,7 +166,8 @@ public record LocalSlot(
         return evict(own, Held.ANY_TIME, new VersionStamps())
                 .<Object>thenApply(stamp -> keep(own, stamp))
                 .exceptionallyCompose(failure -> {
-                    var other = replaced(); if (other.isEmpty()) {
+                    var other = replaced();
+                    if (other.isEmpty()) {
                         return CompletableFuture.failedFuture(failure);
                     }
                     // This put is late now, and must not undo a change that has passed it.
@@ -273,6 +286,7 @@ public record LocalSlot(
     @Override
     public CompletionStage<Boolean> remove() {
         entries.cluster.requireOpen();
-        return entries.remove(scope(), () -> entries.withVersions(named, () -> entries.cluster.remove(key, named.name())));
+        return entries.remove(
+                scope(), () -> entries.withVersions(named, () -> entries.cluster.remove(key, named.name())));
     }
 }

@@ -1,10 +1,10 @@
 package io.concord.cache.local;
 
+import io.concord.cache.objects.ValueDigest;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.api.DerivedValue;
-import io.concord.cache.objects.ValueDigest;
 
 /**
  * A value on its way into a local cache.

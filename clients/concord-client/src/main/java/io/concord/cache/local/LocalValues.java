@@ -3,8 +3,8 @@ package io.concord.cache.local;
 import io.concord.cache.statistics.CacheStatistics;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -38,18 +38,26 @@ public final class LocalValues implements ValueStore {
         this.replacement = replacement;
     }
 
-    public LocalState state() { return new LocalView(entries, writes); }
+    public LocalState state() {
+        return new LocalView(entries, writes);
+    }
 
     /** Takes no lock, and allocates nothing. */
     @Override
     public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
         long now = connection.nanoTime();
-        if (!cache.isLeased(now)) { return null; }
+        if (!cache.isLeased(now)) {
+            return null;
+        }
         boolean settled = writes.isSettled();
         var stored = entries.cluster.stored(key);
         var entry = cache.find(stored, now);
-        if (entry == null) { return settled && ifAbsent != null ? missed(ifAbsent) : null; }
-        if (!settled && !isUntouched(entry, stored, now)) { return null; }
+        if (entry == null) {
+            return settled && ifAbsent != null ? missed(ifAbsent) : null;
+        }
+        if (!settled && !isUntouched(entry, stored, now)) {
+            return null;
+        }
         cache.hits.increment();
         statistics.localHit();
         return entry.value();
@@ -62,7 +70,9 @@ public final class LocalValues implements ValueStore {
 
     /** A change can end between the lookup and the test, so the entry must still be there afterwards. */
     private boolean isUntouched(LocalMap.Entry entry, Object storedKey, long now) {
-        return entry.fingerprints()[0] != LocalCache.ANY_KEY && writes.isSettled(entries.name(entry, storedKey)) && cache.find(storedKey, now) == entry;
+        return entry.fingerprints()[0] != LocalCache.ANY_KEY
+                && writes.isSettled(entries.name(entry, storedKey))
+                && cache.find(storedKey, now) == entry;
     }
 
     @Override
@@ -78,7 +88,9 @@ public final class LocalValues implements ValueStore {
     }
 
     @Override
-    public List<Key> aliases(EntrySlot slot) { return entries.keys().aliases(((LocalSlot) slot).named()); }
+    public List<Key> aliases(EntrySlot slot) {
+        return entries.keys().aliases(((LocalSlot) slot).named());
+    }
 
     @Override
     public CompletionStage<Boolean> removeAlias(Object key, Key alias) {
@@ -87,16 +99,23 @@ public final class LocalValues implements ValueStore {
 
     @Override
     public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags) {
-        return entries.whenValid().thenCompose(valid -> replacement.get()
-            .map(other -> other.create(slot, value, tags))
-            .orElseGet(() -> CompletableFuture.completedFuture(valid ? ((LocalSlot) slot).create(value, tags) : FillResult.NOTHING)));
+        return entries.whenValid()
+                .thenCompose(valid -> replacement
+                        .get()
+                        .map(other -> other.create(slot, value, tags))
+                        .orElseGet(() -> CompletableFuture.completedFuture(
+                                valid ? ((LocalSlot) slot).create(value, tags) : FillResult.NOTHING)));
     }
 
     @Override
-    public Supplier<@Nullable Object> snapshotKey(Object key) { return entries.keys().snapshot(key); }
+    public Supplier<@Nullable Object> snapshotKey(Object key) {
+        return entries.keys().snapshot(key);
+    }
 
     @Override
-    public Supplier<@Nullable Object> snapshotValue(Object value) { return () -> value; }
+    public Supplier<@Nullable Object> snapshotValue(Object value) {
+        return () -> value;
+    }
 
     @Override
     public CompletionStage<Boolean> evict(Object key, Supplier<CompletionStage<Boolean>> eviction) {
@@ -115,5 +134,7 @@ public final class LocalValues implements ValueStore {
     }
 
     @Override
-    public CompletionStage<?> refreshStamp() { return entries.whenValid(); }
+    public CompletionStage<?> refreshStamp() {
+        return entries.whenValid();
+    }
 }

@@ -1,8 +1,8 @@
 package io.concord.cache.local;
 
-import io.concord.jcache.api.LocalState;
 import io.concord.cache.operation.StoredFollowedKeys;
 import io.concord.cache.store.OwnWrites;
+import io.concord.jcache.api.LocalState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

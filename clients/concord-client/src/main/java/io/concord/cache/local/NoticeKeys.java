@@ -1,8 +1,8 @@
 package io.concord.cache.local;
 
+import io.concord.cache.store.Relay;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
-import io.concord.cache.store.Relay;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.concord.cache.local;
 
-import io.concord.core.operation.Notice;
 import io.concord.cache.local.CacheCursor.Mode;
 import io.concord.cache.local.Outbox.PendingNotice;
 import io.concord.cache.store.Relay;
+import io.concord.core.operation.Notice;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,8 @@ final class Notifier implements Relay {
         this.subscriber = subscriber;
         this.outbox = outbox;
         this.timer = timer;
-        this.shared = new SharedAnnouncement(subscriber, timer, onCrash -> begin(new NoticeKeys(), onCrash, false), this::end);
+        this.shared = new SharedAnnouncement(
+                subscriber, timer, onCrash -> begin(new NoticeKeys(), onCrash, false), this::end);
     }
 
     /** Returns whether a step of {@link #atomically} runs on this thread. */

@@ -1,6 +1,6 @@
 package io.concord.cache.local;
 
-import io.concord.spi.Failures;
+import io.concord.cache.local.SubscriberState.Sent;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
 import io.concord.core.protocol.ErrorCode;
@@ -9,7 +9,7 @@ import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.cache.local.SubscriberState.Sent;
+import io.concord.spi.Failures;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -65,7 +65,8 @@ final class Outbox {
     }
 
     /** @param ends the times at which the announcements expire, by their numbers */
-    private record Request(long term, List<PendingNotice> pendingNotices, Map<Long, Long> ends, CompletableFuture<Outcome> answer) {}
+    private record Request(
+            long term, List<PendingNotice> pendingNotices, Map<Long, Long> ends, CompletableFuture<Outcome> answer) {}
 
     private final Subscriber subscriber;
     private final CatchUp catchUp;
@@ -91,7 +92,8 @@ final class Outbox {
     void admit(PendingNotice pending) {
         open.add(pending);
         var timeout = timer.after(
-                subscriber.connection.timeout().toNanos(), () -> pending.confirmed.completeExceptionally(late(pending)));
+                subscriber.connection.timeout().toNanos(),
+                () -> pending.confirmed.completeExceptionally(late(pending)));
         pending.confirmed.whenComplete((term, failure) -> {
             timeout.run();
             open.remove(pending);
@@ -190,7 +192,8 @@ final class Outbox {
         var pendingNotices = new ArrayList<PendingNotice>();
         for (var each = ready.iterator(); each.hasNext() && pendingNotices.size() < NOTICES_MAX; ) {
             var pending = each.next();
-            if (pendingNotices.isEmpty() || (pending.term == pendingNotices.get(0).term && pending.awaits == pendingNotices.get(0).awaits)) {
+            if (pendingNotices.isEmpty()
+                    || (pending.term == pendingNotices.get(0).term && pending.awaits == pendingNotices.get(0).awaits)) {
                 pendingNotices.add(pending);
                 each.remove();
             }
@@ -239,8 +242,8 @@ final class Outbox {
     // Justification: two requests can be equal, but each has its own answer.
     @SuppressWarnings("ReferenceEquality")
     private void ended(Request request, @Nullable Outcome outcome, @Nullable Throwable failure) {
-        boolean isConfirmed =
-                outcome instanceof BatchOutcome.PollResponse news && news.position().term() == request.term();
+        boolean isConfirmed = outcome instanceof BatchOutcome.PollResponse news
+                && news.position().term() == request.term();
         boolean isRefused =
                 outcome instanceof BatchOutcome.Failed failed && failed.effect() == ErrorCode.Effect.REFUSED;
         synchronized (this) {

@@ -1,7 +1,7 @@
 package io.concord.cache.local;
 
-import io.concord.core.operation.Invalidated.Slot;
 import io.concord.cache.store.ResultStore.Put;
+import io.concord.core.operation.Invalidated.Slot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,11 +1,11 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.CacheCursor.Mode;
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Invalidated;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
-import io.concord.cache.local.CacheCursor.Mode;
 import io.concord.transport.StoreConnection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -140,7 +140,8 @@ final class PollReader {
     void applyIfClosed(LocalCache cache, PollResponse answer) {
         if (!isOpen(cache)
                 && answer.caches().stream()
-                        .anyMatch(polled -> !polled.relayed() && polled.namespace().equals(cache.namespace()))) {
+                        .anyMatch(polled ->
+                                !polled.relayed() && polled.namespace().equals(cache.namespace()))) {
             cache.cursor.mode = Mode.UNKNOWN;
         }
     }

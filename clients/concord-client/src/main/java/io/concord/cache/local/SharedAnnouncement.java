@@ -62,7 +62,8 @@ final class SharedAnnouncement {
         }
     }
 
-    SharedAnnouncement(Subscriber subscriber, Timer timer, Function<NoticeKeys, Announced> begin, Consumer<Announced> end) {
+    SharedAnnouncement(
+            Subscriber subscriber, Timer timer, Function<NoticeKeys, Announced> begin, Consumer<Announced> end) {
         this.subscriber = subscriber;
         this.timer = timer;
         this.begin = begin;

@@ -1,12 +1,12 @@
 package io.concord.cache.local;
 
+import io.concord.cache.local.SubscriberState.Sent;
+import io.concord.cache.near.Alarm;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
-import io.concord.cache.local.SubscriberState.Sent;
-import io.concord.cache.near.Alarm;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
@@ -181,7 +181,9 @@ final class Subscriber {
                     sends.add(() -> send(asking, sent));
                 }
             }
-            for (var unsubscription = asking.nextUnsubscription(); unsubscription != null; unsubscription = asking.nextUnsubscription()) {
+            for (var unsubscription = asking.nextUnsubscription();
+                    unsubscription != null;
+                    unsubscription = asking.nextUnsubscription()) {
                 sends.add(leaving(unsubscription));
             }
             alarm.set(asking.waitNanos(now), now);

@@ -1,17 +1,17 @@
 package io.concord.cache.local;
 
+import io.concord.cache.near.SlowClientBackoff;
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
 import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
-import io.concord.cache.near.SlowClientBackoff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -258,8 +258,8 @@ final class SubscriberState {
         var caches = new ArrayList<PolledCache>();
         for (int i = 0; i < sent.caches().size(); i++) {
             var namespace = sent.caches().get(i).namespace();
-            caches.add(
-                    new PolledCache(namespace, false, answer.caches().get(i), Invalidated.NOTHING, Invalidated.NOTHING));
+            caches.add(new PolledCache(
+                    namespace, false, answer.caches().get(i), Invalidated.NOTHING, Invalidated.NOTHING));
         }
         return new PollResponse(
                 answer.revision(), new Position(answer.stamp(), 0, 0), answer.active(), 0, caches, answer.tags());
@@ -273,8 +273,9 @@ final class SubscriberState {
     boolean answered(Sent sent, @Nullable Outcome outcome, long nowNanos) {
         var answer = decoded(sent, outcome);
         var shared = sent.lease();
-        boolean isOwn =
-                shared != null && shared == lease && (hasNotices || sent.caches().size() == joined.size());
+        boolean isOwn = shared != null
+                && shared == lease
+                && (hasNotices || sent.caches().size() == joined.size());
         boolean isCurrent = answer != null && answer.position().term() >= reader.term();
         boolean isComplete = answer != null && isCurrent && (shared == null || (isOwn && answer.active()));
         long changesBefore = news;

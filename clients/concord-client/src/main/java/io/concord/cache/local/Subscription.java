@@ -1,5 +1,7 @@
 package io.concord.cache.local;
 
+import io.concord.cache.operation.NamespaceOpening;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
@@ -7,8 +9,6 @@ import io.concord.core.model.Tags;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome.Stamped;
 import io.concord.jcache.api.Outage;
-import io.concord.cache.operation.NamespaceOpening;
-import io.concord.cache.setup.CacheSetup;
 import io.concord.transport.StoreConnection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

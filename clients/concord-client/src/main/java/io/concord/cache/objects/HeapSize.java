@@ -1,7 +1,7 @@
 package io.concord.cache.objects;
 
-import io.concord.jcache.codec.OwnFields;
 import io.concord.jcache.codec.HibernateValues;
+import io.concord.jcache.codec.OwnFields;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;

@@ -1,14 +1,14 @@
 package io.concord.cache.objects;
 
-import io.concord.jcache.codec.ObjectShape;
-import io.concord.jcache.codec.HibernateValues;
-import io.concord.jcache.codec.DeclaredTypes;
-import io.concord.jcache.codec.Atoms;
 import io.concord.core.protocol.readable.Excerpt;
 import io.concord.core.protocol.readable.KnownClasses;
 import io.concord.core.protocol.readable.ReadableValue;
 import io.concord.core.protocol.readable.Structure;
 import io.concord.core.protocol.readable.Structure.Kind;
+import io.concord.jcache.codec.Atoms;
+import io.concord.jcache.codec.DeclaredTypes;
+import io.concord.jcache.codec.HibernateValues;
+import io.concord.jcache.codec.ObjectShape;
 import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.concord.cache.objects;
 
-import io.concord.jcache.codec.OwnFields;
-import io.concord.jcache.codec.HibernateValues;
-import io.concord.jcache.codec.DeclaredTypes;
 import io.concord.jcache.codec.Atoms;
+import io.concord.jcache.codec.DeclaredTypes;
+import io.concord.jcache.codec.HibernateValues;
+import io.concord.jcache.codec.OwnFields;
 import java.io.File;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

@@ -28,7 +28,7 @@ public record CacheWiring<K, V>(
         return with(store.withUnreadableAsMiss());
     }
 
-public CacheWiring<K, V> with(EntryStore<K, V> other) {
+    public CacheWiring<K, V> with(EntryStore<K, V> other) {
         return new CacheWiring<>(arguments, other, expiry, loader, writer, lanes, statistics, delivered, timeout);
     }
 

@@ -1,7 +1,9 @@
 package io.concord.cache.operation;
 
-
-import io.concord.cache.store.Caller;
+import io.concord.cache.near.LocalCopies;
+import io.concord.cache.statistics.CacheActivity;
+import io.concord.cache.store.ResultStore;
+import io.concord.cache.store.Scope;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
@@ -10,12 +12,6 @@ import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.codec.MethodKeys;
-import io.concord.cache.statistics.CacheActivity;
-import io.concord.cache.near.LocalCopies;
-import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.ResultStore;
-import io.concord.cache.store.ResultStore.EntrySlot;
-import io.concord.cache.store.Scope;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +64,7 @@ public final class ClusterEntries implements ResultStore {
     }
 
     /** With read-through, only the read itself can tell a hit from a miss. */
-public boolean readsThrough() {
+    public boolean readsThrough() {
         return wiring.loader().onMiss() && wiring.loader().isConfigured();
     }
 
@@ -89,11 +85,12 @@ public boolean readsThrough() {
     public Key nameOfResult(Object key) {
         requireOpen();
         wiring.arguments().key(stored(key));
-        return hasLoaderOrWriter() ? name(key) : keys.encode(stored(key)); }
+        return hasLoaderOrWriter() ? name(key) : keys.encode(stored(key));
+    }
 
-/** Removes an entry for the application. Completes with whether there was one. */
-public CompletionStage<Boolean> remove(Object key, Key name) {
-return new Removals<>(background).removeNamed(stored(key), name);
+    /** Removes an entry for the application. Completes with whether there was one. */
+    public CompletionStage<Boolean> remove(Object key, Key name) {
+        return new Removals<>(background).removeNamed(stored(key), name);
     }
 
     public Key name(Object key) {
@@ -118,7 +115,7 @@ return new Removals<>(background).removeNamed(stored(key), name);
         return resultType == null || (!unreliable.isEmpty() && unreliable.contains(resultType)) ? null : resultType;
     }
 
-public void distrust(Type resultType) {
+    public void distrust(Type resultType) {
         unreliable.add(resultType);
     }
 
@@ -147,7 +144,7 @@ public void distrust(Type resultType) {
         return stamps;
     }
 
-public RowRequests requests() {
+    public RowRequests requests() {
         return requests;
     }
 

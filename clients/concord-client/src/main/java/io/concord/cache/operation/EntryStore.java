@@ -1,5 +1,6 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.near.NearCache;
 import io.concord.cache.store.Caller;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
@@ -23,7 +24,6 @@ import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.codec.KeyCodec;
 import io.concord.jcache.codec.LongKeys;
 import io.concord.jcache.codec.ValueCodec;
-import io.concord.cache.near.NearCache;
 import io.concord.transport.StoreConnection;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -68,11 +68,11 @@ public record EntryStore<K, V>(
         this(connection, namespace, opening, keys, values, unreadableIsMiss, near, new RecentEntries(), null);
     }
 
-public EntryStore<K, V> withUnreadableAsMiss() {
+    public EntryStore<K, V> withUnreadableAsMiss() {
         return new EntryStore<>(connection, namespace, opening, keys, values, true, near, recent, resultType);
     }
 
-public EntryStore<K, V> expecting(@Nullable Type type) {
+    public EntryStore<K, V> expecting(@Nullable Type type) {
         return new EntryStore<>(connection, namespace, opening, keys, values, unreadableIsMiss, near, recent, type);
     }
 
@@ -96,7 +96,7 @@ public EntryStore<K, V> expecting(@Nullable Type type) {
         return new EntryState<>(decoded(entry.key(), entry.value()), entry.revision(), entry.version());
     }
 
-public @Nullable V decoded(Key key, Value value) {
+    public @Nullable V decoded(Key key, Value value) {
         try {
             var stored = LongKeys.valueOf(key, value);
             return resultType == null ? values.decode(stored) : values.decodeResult(stored, resultType);

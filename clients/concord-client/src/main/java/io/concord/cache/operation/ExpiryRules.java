@@ -1,8 +1,8 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Limits;
-import io.concord.cache.setup.CacheSetup;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

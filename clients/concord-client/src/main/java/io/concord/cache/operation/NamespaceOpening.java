@@ -1,11 +1,11 @@
 package io.concord.cache.operation;
 
-import io.concord.spi.Failures;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.Namespace;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.RefusedException;
-import io.concord.cache.setup.CacheSetup;
+import io.concord.spi.Failures;
 import io.concord.transport.StoreConnection;
 import java.util.ArrayDeque;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.near.LocalCopies;
+import io.concord.cache.statistics.CacheStatistics;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.codec.Immutables;
-import io.concord.cache.statistics.CacheStatistics;
-import io.concord.cache.near.LocalCopies;
 import java.lang.reflect.Type;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;

@@ -1,5 +1,6 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
@@ -9,7 +10,6 @@ import io.concord.core.operation.Reply;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.RefusedException;
-import io.concord.cache.setup.CacheSetup;
 import io.concord.transport.StoreConnection;
 import java.lang.System.Logger.Level;
 import java.util.Optional;

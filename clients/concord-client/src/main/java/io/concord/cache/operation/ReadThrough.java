@@ -1,7 +1,7 @@
 package io.concord.cache.operation;
 
-import io.concord.core.model.Namespace;
 import io.concord.cache.statistics.CacheActivity;
+import io.concord.core.model.Namespace;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

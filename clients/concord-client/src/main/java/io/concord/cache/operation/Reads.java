@@ -1,9 +1,9 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.near.LocalCopies;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.ErrorCode;
-import io.concord.cache.near.LocalCopies;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -34,7 +34,7 @@ public record Reads<K, V>(Call<K, V> call) {
     }
 
     /** Returns whether reads never change the time to live, and therefore need not go to the cluster. */
-public boolean keepsTimeToLive() {
+    public boolean keepsTimeToLive() {
         var expiry = call.wiring().expiry();
         return expiry.isFixed() && expiry.fixedForAccess().isEmpty();
     }
@@ -55,7 +55,7 @@ public boolean keepsTimeToLive() {
     }
 
     /** Returns the entry without the loader and the statistics. */
-public CompletionStage<EntryState<V>> readUncounted(K key, Key name) {
+    public CompletionStage<EntryState<V>> readUncounted(K key, Key name) {
         return readAndTouch(name).thenApply(state -> {
             if (state.isPresent() && call.wiring().store().near() instanceof LocalCopies copies && keepsTimeToLive()) {
                 copies.alias(name, key);

@@ -1,5 +1,6 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
@@ -12,7 +13,6 @@ import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
-import io.concord.cache.statistics.CacheActivity;
 import io.concord.transport.StoreConnection;
 import java.util.List;
 import java.util.Optional;

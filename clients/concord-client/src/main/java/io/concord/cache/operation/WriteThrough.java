@@ -25,7 +25,7 @@ public record WriteThrough<K, V>(@Nullable CacheWriter<? super K, ? super V> wri
      */
     record Result<K>(Set<K> done, @Nullable CacheWriterException failure) {}
 
-public boolean isConfigured() {
+    public boolean isConfigured() {
         return writer != null;
     }
 

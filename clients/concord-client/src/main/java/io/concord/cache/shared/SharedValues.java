@@ -7,8 +7,8 @@ import io.concord.cache.operation.Conditions;
 import io.concord.cache.operation.NearReads;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.OwnWrites;
-import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Key;
@@ -44,10 +44,14 @@ public final class SharedValues implements ValueStore {
 
     @Override
     public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
-        return skipsCopies(call) ? null : copies.read(entries.stored(key), isSettled, () -> entries.checked(call.resultType()));
+        return skipsCopies(call)
+                ? null
+                : copies.read(entries.stored(key), isSettled, () -> entries.checked(call.resultType()));
     }
 
-    private boolean skipsCopies(CallContext call) { return near.isBounded() && call.isLoading(); }
+    private boolean skipsCopies(CallContext call) {
+        return near.isBounded() && call.isLoading();
+    }
 
     @Override
     public EntrySlot slot(Object key, Caller caller, CallContext call) {
@@ -57,7 +61,9 @@ public final class SharedValues implements ValueStore {
     @Override
     public EntrySlot slotToRead(Object key, Caller caller, CallContext call) {
         var slot = slot(key, caller, call);
-        if (skipsCopies(call) && slot.scope() instanceof Scope.One one) { near.invalidate(one.name()); }
+        if (skipsCopies(call) && slot.scope() instanceof Scope.One one) {
+            near.invalidate(one.name());
+        }
         return slot;
     }
 
@@ -69,29 +75,40 @@ public final class SharedValues implements ValueStore {
     }
 
     @Override
-    public List<Key> aliases(EntrySlot slot) { return entries.aliases(slot.key()); }
+    public List<Key> aliases(EntrySlot slot) {
+        return entries.aliases(slot.key());
+    }
 
     @Override
-    public CompletionStage<Boolean> removeAlias(Object key, Key alias) { return entries.remove(key, alias); }
+    public CompletionStage<Boolean> removeAlias(Object key, Key alias) {
+        return entries.remove(key, alias);
+    }
 
     @Override
     public CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags) {
         return create(slot, value, tags, entries.background());
     }
 
-    private CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags, Call<Object, Object> call) {
+    private CompletionStage<FillResult> create(
+            EntrySlot slot, Object value, Set<String> tags, Call<Object, Object> call) {
         entries.requireOpen();
-        return new Conditions<>(call).putIfAbsent(entries.stored(slot.key()), value, Tags.of(tags)).thenCompose(done ->
-                done ? CompletableFuture.completedFuture(new FillResult(true, null)) : existing(slot, value, tags));
+        return new Conditions<>(call)
+                .putIfAbsent(entries.stored(slot.key()), value, Tags.of(tags))
+                .thenCompose(done -> done
+                        ? CompletableFuture.completedFuture(new FillResult(true, null))
+                        : existing(slot, value, tags));
     }
 
     private CompletionStage<FillResult> existing(EntrySlot slot, Object value, Set<String> tags) {
         var strict = entries.background();
         return slot.read()
-                .thenCompose(read -> read.value() == null ? create(slot, value, tags) : CompletableFuture.completedFuture(new FillResult(false, read.value())))
-                .exceptionallyCompose(failure -> failure.getCause() instanceof UndecodableException cause && writes.policy().isMiss(cause)
-                                ? create(slot, value, tags, new Call<>(strict.wiring().withUnreadableAsMiss(), strict.where()))
-                                : CompletableFuture.failedFuture(failure));
+                .thenCompose(read -> read.value() == null
+                        ? create(slot, value, tags)
+                        : CompletableFuture.completedFuture(new FillResult(false, read.value())))
+                .exceptionallyCompose(failure -> failure.getCause() instanceof UndecodableException cause
+                                && writes.policy().isMiss(cause)
+                        ? create(slot, value, tags, new Call<>(strict.wiring().withUnreadableAsMiss(), strict.where()))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     @Override
@@ -100,11 +117,17 @@ public final class SharedValues implements ValueStore {
     }
 
     @Override
-    public Supplier<@Nullable Object> snapshotKey(Object key) { return snapshots.ofKey(key); }
+    public Supplier<@Nullable Object> snapshotKey(Object key) {
+        return snapshots.ofKey(key);
+    }
 
     @Override
-    public Supplier<@Nullable Object> snapshotValue(Object value) { return snapshots.ofValue(value); }
+    public Supplier<@Nullable Object> snapshotValue(Object value) {
+        return snapshots.ofValue(value);
+    }
 
     @Override
-    public CompletionStage<?> refreshStamp() { return entries.whenOpen().thenCompose(open -> entries.stamps().fetch()); }
+    public CompletionStage<?> refreshStamp() {
+        return entries.whenOpen().thenCompose(open -> entries.stamps().fetch());
+    }
 }

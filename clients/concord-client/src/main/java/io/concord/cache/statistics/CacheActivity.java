@@ -1,18 +1,17 @@
 package io.concord.cache.statistics;
 
-import io.concord.spi.Failures;
 import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.protocol.readable.EntryQuery;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
+import io.concord.spi.Failures;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

@@ -15,7 +15,9 @@ public interface OwnWrites {
     boolean isSettled(Scope scope);
 
     /** Returns whether a copy of the entry in memory may be used. */
-    default boolean isSettled(Key name) { return isSettled() || isSettled(new Scope.One(name)); }
+    default boolean isSettled(Key name) {
+        return isSettled() || isSettled(new Scope.One(name));
+    }
 
     /** Completes when the writes under way have ended, and the failed ones were resent as evictions. */
     CompletionStage<?> flush();

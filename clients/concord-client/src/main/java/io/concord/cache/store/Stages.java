@@ -1,9 +1,9 @@
 package io.concord.cache.store;
 
-import io.concord.spi.Failures;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.UnavailableException;
+import io.concord.spi.Failures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Helpers for operations that fail at once or later. */
 public final class Stages {
-public static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
+    public static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
 
     private Stages() {}
 
@@ -46,7 +46,8 @@ public static final CompletableFuture<Boolean> DONE = CompletableFuture.complete
     }
 
     /** Gives a future the end of another stage. */
-    public static void complete(CompletableFuture<Boolean> future, @Nullable Boolean result, @Nullable Throwable failure) {
+    public static void complete(
+            CompletableFuture<Boolean> future, @Nullable Boolean result, @Nullable Throwable failure) {
         if (failure == null) {
             future.complete(Boolean.TRUE.equals(result));
         } else {
@@ -54,9 +55,9 @@ public static final CompletableFuture<Boolean> DONE = CompletableFuture.complete
         }
     }
 
-
     public static boolean isOutage(Throwable failure) {
-        return Failures.cause(failure) instanceof UnavailableException || Failures.cause(failure) instanceof IndeterminateException;
+        return Failures.cause(failure) instanceof UnavailableException
+                || Failures.cause(failure) instanceof IndeterminateException;
     }
 
     /** Returns whether a later eviction may succeed, as after an outage or with a renewed token. */

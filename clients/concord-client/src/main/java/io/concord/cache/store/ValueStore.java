@@ -1,7 +1,7 @@
 package io.concord.cache.store;
 
-import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.core.model.Key;
 import io.concord.jcache.api.CallContext;
 import java.util.List;
@@ -22,13 +22,19 @@ public interface ValueStore {
     /** @throws io.concord.jcache.api.UnsupportedKeyException if the key cannot have a value here */
     EntrySlot slot(Object key, Caller caller, CallContext call);
 
-    default EntrySlot slotToRead(Object key, Caller caller, CallContext call) { return slot(key, caller, call); }
+    default EntrySlot slotToRead(Object key, Caller caller, CallContext call) {
+        return slot(key, caller, call);
+    }
 
     /** Returns the slot for a direct put of this value. */
-    default EntrySlot slotToPut(Object key, Object value, Caller caller, CallContext call) { return slot(key, caller, call); }
+    default EntrySlot slotToPut(Object key, Object value, Caller caller, CallContext call) {
+        return slot(key, caller, call);
+    }
 
     /** Returns the slot for {@link #create}. */
-    default EntrySlot slotToCreate(Object key, Caller caller, CallContext call) { return slot(key, caller, call); }
+    default EntrySlot slotToCreate(Object key, Caller caller, CallContext call) {
+        return slot(key, caller, call);
+    }
 
     /** Returns the other names under which equal keys are cached. */
     List<Key> aliases(EntrySlot slot);
@@ -40,7 +46,9 @@ public interface ValueStore {
     CompletionStage<FillResult> create(EntrySlot slot, Object value, Set<String> tags);
 
     /** Returns the key of a slot in a form that the loader cannot change. */
-    default Object keyForLoad(EntrySlot slot) { return slot.key(); }
+    default Object keyForLoad(EntrySlot slot) {
+        return slot.key();
+    }
 
     /** See {@link io.concord.jcache.api.CachedResults#snapshotKey}. */
     Supplier<@Nullable Object> snapshotKey(Object key);
@@ -48,10 +56,14 @@ public interface ValueStore {
     Supplier<@Nullable Object> snapshotValue(Object value);
 
     /** Starts an eviction. Completes with whether the key had a value. */
-    default CompletionStage<Boolean> evict(Object key, Supplier<CompletionStage<Boolean>> eviction) { return eviction.get(); }
+    default CompletionStage<Boolean> evict(Object key, Supplier<CompletionStage<Boolean>> eviction) {
+        return eviction.get();
+    }
 
     /** Like {@link #evict}, for all keys. */
-    default CompletionStage<Boolean> clear(Supplier<CompletionStage<Boolean>> eviction) { return eviction.get(); }
+    default CompletionStage<Boolean> clear(Supplier<CompletionStage<Boolean>> eviction) {
+        return eviction.get();
+    }
 
     /** Completes when the stamp of this instance is recent. Fails in an outage. */
     CompletionStage<?> refreshStamp();

@@ -1,12 +1,10 @@
 package io.concord.jcache.api;
 
-import io.concord.spi.Failures;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.spi.Failures;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,7 +64,8 @@ public final class Outage {
                     (isUnavailable(failure)
                                     ? "The Concord cluster is unavailable. Until it answers again,"
                                     : "The Concord cluster refuses the token: "
-                                            + Failures.cause(failure).getMessage() + ". Until the client has a valid one,")
+                                            + Failures.cause(failure).getMessage()
+                                            + ". Until the client has a valid one,")
                             + " caches with on-unavailable=miss find nothing,"
                             + " those with stale may return old values, and evictions are delayed. First noticed by cache '"
                             + cache + "'",
@@ -92,5 +91,4 @@ public final class Outage {
             LOG.log(Level.INFO, "The Concord cluster is available again, and the caches use it");
         }
     }
-
 }

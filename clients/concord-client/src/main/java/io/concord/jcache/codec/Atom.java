@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 public record Atom<T>(char tag, Class<T> type, int textMax, Function<T, String> toText, Function<String, T> fromText) {
 
-public String text(Object value) {
+    public String text(Object value) {
         return toText.apply(type.cast(value));
     }
 

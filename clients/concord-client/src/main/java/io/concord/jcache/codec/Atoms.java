@@ -71,7 +71,7 @@ public final class Atoms {
     private Atoms() {}
 
     /** Returns the atom for exactly this value; null if its class has none, or if it is a number of thousands of digits. */
-public static @Nullable Atom<?> of(Object value) {
+    public static @Nullable Atom<?> of(Object value) {
         if (value instanceof BigInteger number && number.bitLength() > BITS_MAX) {
             return null;
         }

@@ -28,7 +28,7 @@ public final class DeclaredTypes {
     }
 
     /** Returns whether the class comes with the JDK. The fields of such a class declare nothing about an application. */
-public static boolean isOfJdk(Class<?> type) {
+    public static boolean isOfJdk(Class<?> type) {
         return type.getName().startsWith("java.") || type.getName().startsWith("javax.");
     }
 
@@ -68,7 +68,7 @@ public static boolean isOfJdk(Class<?> type) {
                 .forEach(this::addType);
     }
 
-public static boolean isSerialized(Field field) {
+    public static boolean isSerialized(Field field) {
         return !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers());
     }
 }

@@ -24,27 +24,27 @@ public final class HibernateValues {
 
     private HibernateValues() {}
 
-public static boolean isCollection(Object object) {
+    public static boolean isCollection(Object object) {
         return object.getClass().getName().startsWith("org.hibernate.collection.")
                 && (object instanceof Collection || object instanceof Map);
     }
 
-public static boolean isProxy(Object object) {
+    public static boolean isProxy(Object object) {
         return object.getClass().getName().contains("$HibernateProxy");
     }
 
     /** Returns the entity of a proxy; null if it is not loaded. Reads only fields, because the proxy's methods may use its session. */
-public static @Nullable Object targetOf(Object proxy) {
+    public static @Nullable Object targetOf(Object proxy) {
         return OwnFields.read(OwnFields.read(proxy, "$$_hibernate_interceptor"), "target");
     }
 
     /** Returns the entity of a loaded proxy, and any other object itself. */
-public static Object unproxied(Object object) {
+    public static Object unproxied(Object object) {
         return isProxy(object) ? Objects.requireNonNullElse(targetOf(object), object) : object;
     }
 
     /** Returns the collection within one of Hibernate, whose own methods may use its session. */
-public static Object wrapped(Object collection) throws IllegalAccessException {
+    public static Object wrapped(Object collection) throws IllegalAccessException {
         for (var field : ObjectShape.instanceFields(collection.getClass())) {
             if (field.getName().matches("bag|collection|list|map|set|values") && field.trySetAccessible()) {
                 return Objects.requireNonNullElse(field.get(collection), List.of());
@@ -54,7 +54,7 @@ public static Object wrapped(Object collection) throws IllegalAccessException {
     }
 
     /** Returns whether the object is a lazy collection, or the serialized form of a lazy proxy. */
-public static boolean isNotLoaded(Object object) throws ReflectiveOperationException {
+    public static boolean isNotLoaded(Object object) throws ReflectiveOperationException {
         var type = object.getClass();
         return isCollection(object)
                 ? !(boolean) type.getMethod("wasInitialized").invoke(object)

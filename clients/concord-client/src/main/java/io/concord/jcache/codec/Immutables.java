@@ -87,7 +87,7 @@ public final class Immutables {
         return isSimpleClass(object.getClass());
     }
 
-public static boolean isSimpleClass(Class<?> type) {
+    public static boolean isSimpleClass(Class<?> type) {
         return SIMPLE.contains(type)
                 || Enum.class.isAssignableFrom(type)
                 || type.getName().equals(SPRING_NULL)

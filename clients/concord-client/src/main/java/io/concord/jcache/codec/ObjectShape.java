@@ -141,7 +141,7 @@ public record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
         return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
     }
 
-public static List<Field> instanceFields(Class<?> type) {
+    public static List<Field> instanceFields(Class<?> type) {
         var inherited = type.getSuperclass() == null ? List.<Field>of() : instanceFields(type.getSuperclass());
         return Stream.concat(inherited.stream(), byName(type).filter(field -> !Modifier.isStatic(field.getModifiers())))
                 .toList();

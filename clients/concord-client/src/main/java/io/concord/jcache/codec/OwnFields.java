@@ -24,11 +24,11 @@ public record OwnFields(List<Field> readable, boolean areAll) {
         }
     };
 
-public static OwnFields of(Class<?> type) {
+    public static OwnFields of(Class<?> type) {
         return KNOWN.get(type);
     }
 
-public Optional<Field> named(String name) {
+    public Optional<Field> named(String name) {
         return readable.stream().filter(field -> field.getName().equals(name)).findFirst();
     }
 

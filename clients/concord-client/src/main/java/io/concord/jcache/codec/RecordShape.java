@@ -60,7 +60,7 @@ public record RecordShape(Constructor<?> constructor, List<Method> accessors) {
         }
     }
 
-public static RecordShape of(Class<?> type) {
+    public static RecordShape of(Class<?> type) {
         var accessors = type.isRecord()
                 ? Arrays.stream(type.getRecordComponents())
                         .map(RecordComponent::getAccessor)

@@ -152,7 +152,8 @@ final class EventDispatcher<K, V> implements WatchObserver, AutoCloseable {
         return first;
     }
 
-    private void notifyAsynchronous(long revision, List<EntryChange<K, V>> changes, List<Registration<K, V>> listeners) {
+    private void notifyAsynchronous(
+            long revision, List<EntryChange<K, V>> changes, List<Registration<K, V>> listeners) {
         var asynchronous =
                 listeners.stream().filter(each -> !each.isSynchronous()).toList();
         if (!asynchronous.isEmpty() && !changes.isEmpty()) {

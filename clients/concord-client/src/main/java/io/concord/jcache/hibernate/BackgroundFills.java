@@ -1,8 +1,8 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.operation.RowRequests;
 import io.concord.core.model.Key;
 import io.concord.jcache.codec.Labelled;
-import io.concord.cache.operation.RowRequests;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.local.LocalCache;
+import io.concord.cache.operation.RowRequests;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
-import io.concord.cache.local.LocalCache;
-import io.concord.cache.operation.RowRequests;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;

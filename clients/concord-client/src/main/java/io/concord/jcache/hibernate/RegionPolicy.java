@@ -1,14 +1,12 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.spi.Failures;
 import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.ResultMode;
-import io.concord.jcache.api.ResultPolicy;
+import io.concord.spi.Failures;
 import java.lang.reflect.Type;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,28 +20,21 @@ final class RegionPolicy extends OutagePolicy {
 
     private static final System.Logger LOG = System.getLogger(RegionPolicy.class.getName());
 
-    
-    
-    
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     RegionPolicy(String region, ResultMode wanted, Outage outage) {
         super(region, wanted.needsCluster() ? wanted : new ResultMode(wanted.values(), OnUnavailable.MISS), outage);
-        
+
         if (wanted.onUnavailable() == OnUnavailable.STALE) {
             warnOnce("uses on-unavailable=miss instead of stale: Hibernate would write old rows back");
         }
     }
-
-    
 
     /** The label of a value replaces the check of its type. */
     @Override
     public @Nullable Type resultType() {
         return null;
     }
-
-    
 
     @Override
     public boolean isMiss(Throwable failure) {
@@ -94,5 +85,4 @@ final class RegionPolicy extends OutagePolicy {
             throw Failures.cause(e) instanceof RuntimeException unavailable ? unavailable : e;
         }
     }
-
 }

@@ -1,20 +1,19 @@
 package io.concord.jcache.processor;
 
-import io.concord.spi.Failures;
-import io.concord.core.model.Key;
 import io.concord.cache.operation.Call;
 import io.concord.cache.operation.Decision;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.OperationResult;
 import io.concord.cache.operation.Pipeline;
 import io.concord.cache.operation.Step;
+import io.concord.core.model.Key;
+import io.concord.spi.Failures;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import javax.cache.processor.EntryProcessor;
 import javax.cache.processor.EntryProcessorException;
@@ -71,8 +70,7 @@ public record Invocations<K, V>(Call<K, V> call) {
             if (returned != null) {
                 return returned.value();
             }
-            var cause =
-                    Failures.cause(failure);
+            var cause = Failures.cause(failure);
             throw cause instanceof EntryProcessorException known ? known : new EntryProcessorException(cause);
         }
     }

@@ -2,8 +2,8 @@ package io.concord.cache.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.core.model.Key;
 import io.concord.cache.local.LocalMap.Entry;
+import io.concord.core.model.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

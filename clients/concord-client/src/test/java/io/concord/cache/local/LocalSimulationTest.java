@@ -2,13 +2,13 @@ package io.concord.cache.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.local.SimulatedApplication.Change;
+import io.concord.cache.local.SimulatedApplication.Instance;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.Operation;
 import io.concord.jcache.api.Values;
-import io.concord.cache.local.SimulatedApplication.Change;
-import io.concord.cache.local.SimulatedApplication.Instance;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

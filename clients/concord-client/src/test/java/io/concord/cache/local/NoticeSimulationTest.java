@@ -2,11 +2,11 @@ package io.concord.cache.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.core.format.FormatLevel;
-import io.concord.jcache.api.Values;
 import io.concord.cache.local.SimulatedApplication.Change;
 import io.concord.cache.local.SimulatedApplication.Instance;
 import io.concord.cache.local.SimulatedApplication.Row;
+import io.concord.core.format.FormatLevel;
+import io.concord.jcache.api.Values;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.cache.ChangeSet;
 import io.concord.core.operation.DataOperation;
 import io.concord.jcache.SimulatedManagers;
 import io.concord.jcache.api.CacheTransaction;
@@ -11,7 +12,6 @@ import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
-import io.concord.cache.ChangeSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

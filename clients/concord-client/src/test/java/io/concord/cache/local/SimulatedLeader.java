@@ -1,9 +1,9 @@
 package io.concord.cache.local;
 
-import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOperation.Notify;

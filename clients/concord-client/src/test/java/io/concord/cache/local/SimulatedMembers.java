@@ -174,7 +174,9 @@ final class SimulatedMembers {
             return lastDeletes.compute(
                     write.operation(), (delete, last) -> last == null || mayAnswer(leader, last) ? apply(write) : last);
         }
-        if (world.has(Bug.REUSE_ID) && write.operation() instanceof Subscribe unsubscription && unsubscription.leaves()) {
+        if (world.has(Bug.REUSE_ID)
+                && write.operation() instanceof Subscribe unsubscription
+                && unsubscription.leaves()) {
             // With one id, a late unsubscription also ends the client's next subscription.
             leader.view
                     .subscriptions()

@@ -1,9 +1,9 @@
 package io.concord.jcache.codec;
 
-import io.concord.cache.objects.DeepCopy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.cache.objects.DeepCopy;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.sql.Timestamp;

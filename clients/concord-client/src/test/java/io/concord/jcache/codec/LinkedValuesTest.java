@@ -1,12 +1,12 @@
 package io.concord.jcache.codec;
 
-import io.concord.cache.objects.ValueDigest;
-import io.concord.cache.objects.LiveObjects;
-import io.concord.cache.objects.HeapSize;
-import io.concord.cache.objects.DeepCopy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.cache.objects.DeepCopy;
+import io.concord.cache.objects.HeapSize;
+import io.concord.cache.objects.LiveObjects;
+import io.concord.cache.objects.ValueDigest;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.concord.jcache.codec;
 
-import io.concord.cache.objects.LiveObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.objects.LiveObjects;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,10 +1,10 @@
 package io.concord.jcache.codec;
 
-import io.concord.cache.objects.ValueDigest;
-import io.concord.cache.objects.HeapSize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.concord.cache.objects.HeapSize;
+import io.concord.cache.objects.ValueDigest;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;

@@ -1,8 +1,8 @@
 package io.concord.jcache.codec;
 
-import io.concord.cache.objects.LiveObjects;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.objects.LiveObjects;
 import io.concord.core.model.Author;
 import io.concord.core.model.Entry;
 import io.concord.core.model.Lifetime;

@@ -1,8 +1,8 @@
 package io.concord.jcache.codec;
 
-import io.concord.cache.objects.ValueDigest;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.objects.ValueDigest;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Instant;

@@ -50,7 +50,8 @@ class PeerMessageCodecTest {
             new PeerMessage.Forwarded(14, Optional.empty()),
             new PeerMessage.Forwarded(
                     14,
-                    Optional.of(new BatchOutcome.PollResponse(1, Position.BEGINNING, true, 0, List.of(), Invalidated.NOTHING))),
+                    Optional.of(new BatchOutcome.PollResponse(
+                            1, Position.BEGINNING, true, 0, List.of(), Invalidated.NOTHING))),
             new PeerMessage.Delayed(3),
             new PeerMessage.Lags(new HashMap<>(Map.of(3L, 25L))),
             new PeerMessage.Noticed(

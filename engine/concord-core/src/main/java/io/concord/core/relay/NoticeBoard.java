@@ -2,9 +2,9 @@ package io.concord.core.relay;
 
 import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation.Listen;

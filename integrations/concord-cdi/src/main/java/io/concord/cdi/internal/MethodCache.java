@@ -7,8 +7,6 @@ import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.Outage;
-import io.concord.jcache.api.ResultMode;
-import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.UndecodableException;
 import io.concord.jcache.api.UnsupportedKeyException;
@@ -34,10 +32,8 @@ final class MethodCache extends OutagePolicy {
 
     private static final ThreadLocal<Boolean> LOADING = ThreadLocal.withInitial(() -> false);
 
-    
     private final Transactions transactions;
-    
-    
+
     private final CachedResults results;
     private final AtomicLong unstored = new AtomicLong();
     private final AtomicLong warnedMinute = new AtomicLong(Long.MIN_VALUE);
@@ -45,8 +41,7 @@ final class MethodCache extends OutagePolicy {
     MethodCache(ConcordCache<Object, Object> cache, Transactions transactions, Outage outage) {
         super(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage);
         this.transactions = transactions;
-        
-        
+
         this.results = cache.results(this);
     }
 
@@ -208,12 +203,6 @@ final class MethodCache extends OutagePolicy {
                                 ? CompletableFuture.completedFuture(false)
                                 : CompletableFuture.failedFuture(failure));
     }
-
-    
-
-    
-
-    
 
     CompletableFuture<?> flush() {
         return logged(CompletableFuture.completedFuture(results).thenCompose(CachedResults::flush), "application");

@@ -2,10 +2,10 @@ package io.concord.core.protocol.batch;
 
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
-import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.operation.Recalls;
 import io.concord.core.operation.Refusal;

@@ -15,12 +15,12 @@ import io.concord.core.model.RequestId;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.model.Value;
-import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.operation.Recalls;
 import io.concord.core.operation.Refusal;
@@ -150,7 +150,8 @@ final class BatchSamples {
         var put = new Invalidated(6, List.of(new Invalidated.Slot(ALICE.key().fingerprint(), 7, 88)));
         var cache = new PolledCache(USERS, true, Invalidated.NOTHING, put, invalidated);
         outcomes.put(
-                "news", new BatchOutcome.PollResponse(12, new Position(8, 2, 9), true, 4, List.of(cache), Invalidated.NOTHING));
+                "news",
+                new BatchOutcome.PollResponse(12, new Position(8, 2, 9), true, 4, List.of(cache), Invalidated.NOTHING));
         outcomes.put("subscribed", new DataOutcome.Subscribed(12, 3));
         outcomes.put("stamped", new DataOutcome.Stamped(12, false, 7, true));
         outcomes.put("recalling", new Refusal.Recalling(12));
