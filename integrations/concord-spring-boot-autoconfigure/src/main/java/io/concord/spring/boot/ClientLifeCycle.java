@@ -29,7 +29,7 @@ class ClientLifeCycle extends Suspension implements SmartLifecycle, ApplicationL
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        if (context.equals(event.getSource())) {
+        if (context.equals(event.getApplicationContext())) {
             beginShutdown();
         }
     }

@@ -95,6 +95,6 @@ final class LateCacheMeters implements SmartInitializingSingleton {
 
     /** Returns the tag that Boot gives to the other caches of the manager: {@code shop} for the bean {@code shopCacheManager}. */
     private static Tag managerTag(String beanName) {
-        return Tag.of("cache.manager", beanName.replaceFirst("(?i)(?<=.)cacheManager$", ""));
+        return Tag.of("cache.manager", beanName.replaceAll("^scopedTarget[.]|(?i)(?<=.)cacheManager$", ""));
     }
 }

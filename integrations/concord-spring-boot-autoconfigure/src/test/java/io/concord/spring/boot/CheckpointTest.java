@@ -136,6 +136,17 @@ class CheckpointTest {
                 });
     }
 
+    @Test
+    void a_listener_of_the_shutdown_can_use_the_client_of_a_stopped_context() {
+        at(relay.endpoint()).run(context -> {
+            var entries = context.getBean(Concord.class).entries();
+            context.stop();
+            context.addApplicationListener(closed -> entries.put("shops/north", "closed"));
+        });
+
+        assertThat(store.connect().entries().get("shops/north")).isPresent();
+    }
+
     record Farewell(CacheManager caches) implements DisposableBean {
         @Override
         public void destroy() {
