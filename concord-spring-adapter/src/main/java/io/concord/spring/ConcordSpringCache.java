@@ -129,7 +129,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         try {
             found = call == null
                     ? methods.in(null).get(key)
-                    : call.verifying(methods, key).apply(methods.in(call).get(key));
+                    : call.read(methods, key);
             return found;
         } finally {
             // An error handler may turn a failure into a miss.

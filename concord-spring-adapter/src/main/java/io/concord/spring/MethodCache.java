@@ -87,8 +87,8 @@ final class MethodCache extends OutagePolicy {
     }
 
     /** Allocates nothing for the first cache of a call. */
-    List<MethodCache> appendedTo(List<MethodCache> earlier) {
-        if (earlier.isEmpty()) {
+    List<MethodCache> appendedTo(@Nullable List<MethodCache> earlier) {
+        if (earlier == null) {
             return alone;
         }
         var all = new ArrayList<>(earlier);

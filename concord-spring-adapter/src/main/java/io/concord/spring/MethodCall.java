@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.util.Objects;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import java.lang.reflect.AccessibleObject;
@@ -25,7 +26,8 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
  * calls that have their jobs. The steps of a call follow each other, even if they change threads.
  */
 class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call {
-    private static final ThreadLocal<@Nullable MethodCall> CURRENT = new ThreadLocal<>();
+    /** An array of one saves a hit two lookups. Its type is the JDK's, so that a pooled thread keeps no class of the application. */
+private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
 
     final CachedMethod.Source source;
     private final MethodInvocation invocation;
@@ -43,8 +45,8 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     /** The hit that this call runs its method for. */
     private volatile @Nullable HitCheck check;
 
-    /** Concord's caches among those of the method's operations. */
-    private List<MethodCache> caches = List.of();
+    /** Concord's caches among those of the method's operations; null for none. */
+ private @Nullable List<MethodCache> caches;
 
     /** Whether Spring's caches came from Concord's manager during this call. */
     private boolean hasAskedManager;
@@ -58,13 +60,12 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     }
 
     static @Nullable MethodCall current() {
-        return CURRENT.get();
+        return (MethodCall) CURRENT.get()[0];
     }
 
     /** Makes a call current, and returns the one before. */
     private static @Nullable MethodCall enter(@Nullable MethodCall call) {
-        var before = CURRENT.get();
-        CURRENT.set(call);
+        var before = current(); CURRENT.get()[0] = call;
         return before;
     }
 
@@ -96,8 +97,7 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     }
 
     /** Runs Spring's interceptor. */
-    @Nullable Object intercept(MethodInterceptor interceptor) throws Throwable {
-        var before = enter(this);
+    @Nullable Object intercept(MethodInterceptor interceptor) throws Throwable { var current = CURRENT.get(); var before = current[0]; current[0] = this;
         try {
             var result = interceptor.invoke(this);
             if (check != null) {
@@ -108,7 +108,7 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
             run().replayAfter(e, () -> interceptor.invoke(this));
             throw e;
         } finally {
-            CURRENT.set(before);
+            current[0] = before;
             var around = hasKnownSource ? null : FollowedLoads.current();
             if (around != null) {
                 around.doubt("it calls " + name() + ", whose cache does not follow the database");
@@ -161,7 +161,7 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         var before = enter(null);
         try {
             return changesAfterBody()
-                    ? new PlannedEvictions(this, method(), caches, this::ownChanges).during(body)
+                    ? new PlannedEvictions(this, method(), Objects.requireNonNullElse(caches, List.of()), this::ownChanges).during(body)
                     : body.run();
         } finally {
             enter(before);
@@ -278,7 +278,7 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     /** Returns a cache that gets the result; null if the call stores none, or its caches are unknown. */
     final @Nullable MethodCache storingCache() {
         var missed = misses == null ? null : misses.firstCache();
-        return missed == null && !caches.isEmpty() && method().hasCachePut ? caches.get(caches.size() - 1) : missed;
+        return missed == null && caches != null && method().hasCachePut ? caches.get(caches.size() - 1) : missed;
     }
 
     final void missed(MethodCache cache, Object key, Supplier<@Nullable Object> snapshot) {
@@ -293,7 +293,12 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         return misses;
     }
 
-    /** Call it before a read. The result gets the stored value, and returns null instead if the method must verify it. */
+    /** Reads a cache for Spring. Returns null for a miss, and for a hit that the method must verify. */
+final @Nullable Object read(MethodCache cache, Object key) {
+ return check == null && cache.verifier == null ? cache.results.in(this).get(key) : verifying(cache, key).apply(cache.in(this).get(key));
+}
+
+/** Call it before a read. The result gets the stored value, and returns null instead if the method must verify it. */
     final UnaryOperator<@Nullable Object> verifying(MethodCache cache, Object key) {
         if (check != null) {
             return ofFurtherCache -> null;

@@ -45,19 +45,35 @@ final class LocalMap {
     private long newestStamp = Long.MIN_VALUE;
     private long maxAgeNanos = NEVER_NANOS;
 
-    /** A value. It can be stored once. */
-    static final class Entry extends EvictionOrder.Item {
+    /** The fields that most hits read. The JVM puts those of a superclass first, so they share one line of the processor's cache. */
+private abstract static class HitFields extends EvictionOrder.Item {
+ final Object value;
+
+ /** The end of the time to live. */
+ volatile long endNanos;
+
+ /** Hides the entry even if another thread changed its key during the put, so that the hash map cannot find it. */
+ volatile boolean removed;
+
+ /** Whether a put has spared this entry since its digest was last tested. */
+ volatile boolean isSpared;
+
+ final boolean canIdle;
+
+ HitFields(int hash, Object value, boolean canIdle) { super(hash); this.value = value; this.canIdle = canIdle; }
+}
+
+/** A value. It can be stored once. */
+static final class Entry extends HitFields {
         private final int hash;
-        private final Object value;
+        
         private final @Nullable Key name;
         private final int[] fingerprints;
         private final long stamp;
         private final long storedNanos;
         private final long idleNanos;
-        private volatile long ttlNanos;
+        
         private volatile long usedNanos;
-        /** Hides the entry even if another thread changed its key during the put, so that the hash map cannot find it. */
-        private volatile boolean removed;
 
         private Object key;
         private long number;
@@ -69,8 +85,7 @@ final class LocalMap {
         /** Tests whether the value has a digest now; null if the value cannot be compared. */
         private @Nullable LongPredicate matches;
 
-        /** Whether a put has spared this entry since that test. */
-        private volatile boolean isSpared;
+        
         /** The expiry when the entry was last sorted. Reads may have postponed it since. */
         private long dueNanos;
 
@@ -89,15 +104,14 @@ final class LocalMap {
                 long nowNanos,
                 long ttlNanos,
                 long idleNanos) {
-            super(key.hashCode());
+            super(key.hashCode(), value, idleNanos < NEVER_NANOS);
             this.hash = key.hashCode();
             this.key = key;
-            this.value = value;
             this.name = name;
             this.fingerprints = fingerprints;
             this.stamp = stamp;
             this.storedNanos = nowNanos;
-            this.ttlNanos = Math.min(ttlNanos, NEVER_NANOS);
+            this.endNanos = nowNanos + Math.min(ttlNanos, NEVER_NANOS);
             this.idleNanos = Math.min(idleNanos, NEVER_NANOS);
             this.usedNanos = nowNanos;
         }
@@ -148,15 +162,17 @@ final class LocalMap {
         }
 
         private long leftNanos(long nowNanos) {
-            return Math.min(storedNanos - nowNanos + ttlNanos, usedNanos - nowNanos + idleNanos);
-        }
+            long left = endNanos - nowNanos;
+return canIdle ? Math.min(left, usedNanos - nowNanos + idleNanos) : left; }
+
+private long ttlNanos() { return endNanos - storedNanos; }
 
         private boolean isLive(long nowNanos) {
             return !removed && leftNanos(nowNanos) > 0;
         }
 
         private boolean expires() {
-            return Math.min(ttlNanos, idleNanos) < NEVER_NANOS;
+            return canIdle || ttlNanos() < NEVER_NANOS;
         }
     }
 
@@ -189,7 +205,7 @@ final class LocalMap {
             return null;
         }
         entry.used();
-        if (entry.idleNanos != NEVER_NANOS && nowNanos - entry.usedNanos > IDLE_PRECISION_NANOS) {
+        if (entry.canIdle && nowNanos - entry.usedNanos > IDLE_PRECISION_NANOS) {
             entry.usedNanos = nowNanos;
         }
         return entry;
@@ -222,7 +238,7 @@ final class LocalMap {
                 || !allowed.test(old != null && old.isLive(nowNanos) ? old : null)) {
             return false;
         }
-        entry.ttlNanos = Math.min(entry.ttlNanos, maxAgeNanos);
+        entry.endNanos = entry.storedNanos + Math.min(entry.ttlNanos(), maxAgeNanos);
         var replaced = byKey.put(entry.key, entry);
         if (replaced != null) {
             // The hash map keeps the first of two equal keys.
@@ -283,9 +299,9 @@ final class LocalMap {
         maxAgeNanos = nanos == 0 ? NEVER_NANOS : nanos;
         if (maxAgeNanos < before) {
             for (var entry : byKey.values()) {
-                if (!entry.removed && maxAgeNanos < entry.ttlNanos) {
+                if (!entry.removed && maxAgeNanos < entry.ttlNanos()) {
                     byExpiry.remove(entry);
-                    entry.ttlNanos = maxAgeNanos;
+                    entry.endNanos = entry.storedNanos + maxAgeNanos;
                     schedule(entry, entry.storedNanos);
                 }
             }
