@@ -212,7 +212,7 @@ class ClientJarIT {
                     .isNotEmpty()
                     .allMatch(
                             name -> name.matches(
-                                    "io/concord/(client|jcache|settings|spi|transport|core/(format|model|operation|protocol|wire))/.*"),
+                                    "io/concord/(cache|client|jcache|settings|spi|transport|core/(format|model|operation|protocol|wire))/.*"),
                             "of the client, or of the contract");
             assertThat(classes.stream()
                             .flatMap(type -> type.getDirectDependenciesFromSelf().stream())

@@ -1,8 +1,11 @@
 package io.concord.jdbc;
 
+import io.concord.cache.internal.sql.Lexer;
+import io.concord.cache.internal.sql.Operation;
+import io.concord.cache.internal.sql.Words;
+import io.concord.cache.internal.sql.Words.Name;
+import io.concord.cache.internal.sql.Words.Trait;
 import io.concord.jdbc.Fact.Kind;
-import io.concord.jdbc.Words.Name;
-import io.concord.jdbc.Words.Trait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -116,7 +119,7 @@ final class Catalog {
     Effect effectOf(String sql) {
         var effect = effects.get(sql);
         if (effect == null) {
-            effect = new Search(true).effectOf(new Words(lexer.tokens(sql)));
+            effect = new Search(true).effectOf(new Words(sql, lexer));
             if (effects.size() >= EFFECTS_MAX) {
                 effects.clear();
             }
@@ -219,12 +222,12 @@ final class Catalog {
             if (!read.add(name)) {
                 return;
             }
-            details(Kind.POLICY, name).forEach(condition -> read(new Words(lexer.tokens("select " + condition))));
+            details(Kind.POLICY, name).forEach(condition -> read(new Words("select " + condition, lexer)));
             for (var query : details(Kind.VIEW, name)) {
                 if (query.isEmpty()) {
                     doubt("the definition of the view " + name + " is hidden. Grant the privilege SHOW VIEW");
                 }
-                read(new Words(lexer.tokens(query)));
+                read(new Words(query, lexer));
             }
             if (family(name).stream().anyMatch(member -> is(Kind.UNSEEN_TABLE, member))) {
                 doubt("it reads " + name + ", whose changes cannot be seen");
@@ -264,7 +267,7 @@ final class Catalog {
             }
             details(Kind.PARENT, name).forEach(parent -> write(lexer.name(parent), operation));
             details(Kind.VIEW, name)
-                    .forEach(query -> new Words(lexer.tokens(query)).tables.forEach(table -> write(table, operation)));
+                    .forEach(query -> new Words(query, lexer).tables.forEach(table -> write(table, operation)));
             if (operation.includes(Operation.UPDATE)) {
                 details(Kind.ON_UPDATE, name).forEach(child -> write(lexer.name(child), operation));
             }

@@ -1,10 +1,12 @@
 package io.concord.jdbc;
 
+import io.concord.cache.internal.sql.Operation;
 import io.concord.spring.TableChanges;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -14,6 +16,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param name quoted
  */
 record ChangeTable(Catalog catalog, String name, TableChanges changes) {
+    /** A row stores the position in this list. */
+    static final List<Operation> OPERATIONS = List.of(Operation.INSERT, Operation.UPDATE, Operation.DELETE);
+
     private static final long OWNER = -1;
 
     /** MariaDB scans the table for a list of 1,000 ids, and then waits for open writers. */
@@ -34,7 +39,7 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
                         owner = rows.getString(2);
                     } else {
                         ids.add(rows.getString(1));
-                        tables.addAll(catalog.changedBy(rows.getString(2), Operation.STORED.get(rows.getInt(3))));
+                        tables.addAll(catalog.changedBy(rows.getString(2), OPERATIONS.get(rows.getInt(3))));
                     }
                 }
                 transaction.commit();

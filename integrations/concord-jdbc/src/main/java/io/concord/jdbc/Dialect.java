@@ -1,5 +1,7 @@
 package io.concord.jdbc;
 
+import io.concord.cache.internal.sql.Lexer;
+import io.concord.cache.internal.sql.Syntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -47,10 +49,12 @@ enum Dialect {
     }
 
     Lexer lexer(boolean allowsBackslashes) {
-        return new Lexer(
-                isMysql(),
-                isMysql() && allowsBackslashes,
-                this == POSTGRESQL ? POSTGRESQL_NAME_LENGTH_MAX : Integer.MAX_VALUE);
+        return switch (this) {
+            case POSTGRESQL -> new Lexer(Syntax.POSTGRESQL.lexer().rules(), POSTGRESQL_NAME_LENGTH_MAX);
+            case H2 -> Syntax.H2.lexer();
+            case MARIADB, MYSQL ->
+                allowsBackslashes ? Syntax.MYSQL.lexer() : Syntax.MYSQL.lexer().without(Lexer.Rule.BACKSLASHES);
+        };
     }
 
     String quoted(String name) {

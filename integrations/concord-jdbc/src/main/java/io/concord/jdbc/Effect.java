@@ -1,5 +1,6 @@
 package io.concord.jdbc;
 
+import io.concord.cache.internal.sql.Words;
 import java.util.Set;
 
 /**

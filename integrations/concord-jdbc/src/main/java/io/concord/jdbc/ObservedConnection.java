@@ -1,6 +1,6 @@
 package io.concord.jdbc;
 
-import io.concord.jdbc.Words.Trait;
+import io.concord.cache.internal.sql.Words.Trait;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,5 +1,6 @@
 package io.concord.jdbc;
 
+import io.concord.cache.internal.sql.Lexer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;

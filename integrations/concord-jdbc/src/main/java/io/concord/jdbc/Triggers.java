@@ -1,5 +1,6 @@
 package io.concord.jdbc;
 
+import io.concord.cache.internal.sql.Operation;
 import io.concord.jdbc.Fact.Kind;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -141,7 +142,7 @@ final class Triggers {
                         dialect.quoted(name),
                         dialect.quoted(TABLE),
                         text,
-                        Operation.STORED.indexOf(trigger.operation()));
+                        ChangeTable.OPERATIONS.indexOf(trigger.operation()));
     }
 
     /** Only instances of release 7ade5f2c let the table generate an id. */

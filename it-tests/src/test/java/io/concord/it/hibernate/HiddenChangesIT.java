@@ -71,6 +71,14 @@ class HiddenChangesIT {
         String text = "";
     }
 
+    @Entity(name = "Pick")
+    static class Pick {
+        @Id
+        int id;
+
+        int book;
+    }
+
     @BeforeParameterizedClassInvocation
     static void start(String values) throws Exception {
         wallets = new Wallets(STORE, values);
@@ -183,6 +191,29 @@ class HiddenChangesIT {
                 .list());
 
         assertThat(hasCards(id)).isTrue();
+    }
+
+    @Test
+    void a_cached_query_sees_a_change_of_a_table_within_an_array() throws Exception {
+        int first = wallets.add();
+        int second = wallets.add();
+        wallets.sql("create table Pick (id int primary key, book int); insert into Pick values (1, " + first + ")");
+        var instance = wallets.start(Map.of(Wallets.PREFIX, "picks-" + values), Pick.class);
+        Function<Session, Integer> picked = session -> session.createNativeQuery(
+                        "select id from Wallet where id = any(array[(select max(book) from Pick)])", Integer.class)
+                .addSynchronizedQuerySpace("Wallet")
+                .setCacheable(true)
+                .getSingleResult();
+        Wallets.eventually()
+                .until(() -> Wallets.statements(
+                                instance,
+                                () -> assertThat(instance.fromTransaction(picked))
+                                        .isEqualTo(first))
+                        == 0);
+
+        instance.inTransaction(session -> session.find(Pick.class, 1).book = second);
+
+        assertThat(instance.fromTransaction(picked)).isEqualTo(second);
     }
 
     @Test

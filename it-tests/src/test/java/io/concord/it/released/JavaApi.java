@@ -53,6 +53,7 @@ final class JavaApi {
             "io.concord.cache.shared",
             "io.concord.cache.statistics",
             "io.concord.cache.store",
+            "io.concord.cache.internal.sql",
             "io.concord.cdi.internal",
             "io.concord.client.internal",
             "io.concord.client.internal.call",

@@ -1,5 +1,7 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.internal.sql.SqlText;
+import io.concord.cache.internal.sql.Syntax;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +32,19 @@ import org.jspecify.annotations.Nullable;
  * Tables have {@linkplain SqlText#simpleName simple names}, and a role is the name of a root entity or of a collection.
  */
 final class MappedSql {
+    /** By the names of the classes, because Hibernate moves dialects between its jars. */
+    private static final Map<String, Syntax> DIALECTS = Map.of(
+            "AbstractTransactSQLDialect", Syntax.SQL_SERVER,
+            "CockroachDialect", Syntax.POSTGRESQL,
+            "DB2Dialect", Syntax.DB2,
+            "H2Dialect", Syntax.H2,
+            "MySQLDialect", Syntax.MYSQL,
+            "OracleDialect", Syntax.ORACLE,
+            "PostgreSQLDialect", Syntax.POSTGRESQL,
+            "SpannerDialect", Syntax.SPANNER);
+
+    final Syntax syntax;
+
     private final Map<String, Set<String>> cascades = new HashMap<>();
     private final Map<String, Set<String>> mentions = new HashMap<>();
     private final Map<String, Set<OptionalTarget>> optionalTargets = new HashMap<>();
@@ -39,6 +54,7 @@ final class MappedSql {
     // Justification: Hibernate 6 has no other way to the foreign keys.
     @SuppressWarnings("removal")
     MappedSql(Metadata metadata) {
+        syntax = syntaxOf(metadata.getDatabase().getDialect().getClass());
         metadata.collectTableMappings().stream()
                 .flatMap(table -> table.getForeignKeys().values().stream())
                 .filter(MappedSql::cascades)
@@ -47,6 +63,12 @@ final class MappedSql {
                         .add(SqlText.simpleName(key.getTable().getName())));
         metadata.getEntityBindings().forEach(entity -> add(entity, metadata));
         metadata.getCollectionBindings().forEach(collection -> add(collection, metadata));
+    }
+
+    static Syntax syntaxOf(@Nullable Class<?> dialect) {
+        return dialect == null
+                ? Syntax.UNKNOWN
+                : DIALECTS.getOrDefault(dialect.getSimpleName(), syntaxOf(dialect.getSuperclass()));
     }
 
     private static boolean cascades(ForeignKey key) {
@@ -122,8 +144,8 @@ final class MappedSql {
     /** Only a subquery reads other rows. */
     private void mention(String role, Stream<@Nullable String> clauses) {
         clauses.filter(MappedSql::isPresent)
-                .map(clause -> SqlText.of(Objects.requireNonNull(clause)).names())
-                .filter(names -> names.contains("select"))
+                .map(clause -> SqlText.names(Objects.requireNonNull(clause), syntax))
+                .filter(names -> names.contains("select") || names.contains("table"))
                 .forEach(names ->
                         mentions.computeIfAbsent(role, same -> new HashSet<>()).addAll(names));
     }

@@ -1,5 +1,7 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.internal.sql.SqlText;
+import io.concord.cache.internal.sql.Syntax;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -34,11 +36,11 @@ record OptionalTarget(String root, String restriction, boolean canComeLater) {
     }
 
     /** Returns a test of whether a write of the target's hierarchy can make a row appear or disappear. */
-    Predicate<RowWrite> changesPresence(RowWrite.Kind kind) {
+    Predicate<RowWrite> changesPresence(RowWrite.Kind kind, Syntax syntax) {
         return switch (kind.type()) {
             case DELETE -> write -> true;
             case INSERT -> write -> canComeLater;
-            case UPDATE -> changesAny(SqlText.of(restriction).names(), kind);
+            case UPDATE -> changesAny(SqlText.names(restriction, syntax), kind);
         };
     }
 

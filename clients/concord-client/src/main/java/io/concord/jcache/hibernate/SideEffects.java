@@ -90,7 +90,7 @@ final class SideEffects {
     private void addReference(RowAccess referring, OptionalTarget target) {
         if (kind.persister() instanceof EntityPersister entity
                 && entity.getRootEntityName().equals(target.root())) {
-            var changesPresence = target.changesPresence(kind);
+            var changesPresence = target.changesPresence(kind, tables.sql.syntax);
             effects.add(write -> changesPresence.test(write) ? () -> referring.clear(write.session()) : () -> {});
         }
     }

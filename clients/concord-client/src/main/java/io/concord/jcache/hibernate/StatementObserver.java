@@ -1,5 +1,6 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.internal.sql.SqlText;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.Map;
@@ -86,7 +87,7 @@ final class StatementObserver extends JdbcServicesImpl {
         if (Boolean.TRUE.equals(context.getQueryOptions().isResultCachingEnabled())) {
             var declared = declaredSpaces(query);
             TransactionContext.of(context.getSession()).undeclaredTables =
-                    tablesOf(context).spacesOf(text.names()).stream()
+                    tablesOf(context).spacesOf(text.tables()).stream()
                             .filter(space -> !declared.contains(space))
                             .toList();
         }

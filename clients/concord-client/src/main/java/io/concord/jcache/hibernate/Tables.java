@@ -1,5 +1,6 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.internal.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -127,8 +128,7 @@ final class Tables {
     SqlText read(String statement) {
         var text = texts.get(statement);
         if (text == null) {
-            text = SqlText.of(statement);
-            text.names().retainAll(all());
+            text = SqlText.of(statement, sql.syntax).limitedTo(all());
             if (texts.size() >= TEXTS_MAX) {
                 texts.clear();
             }

@@ -1,7 +1,8 @@
-package io.concord.jdbc;
+package io.concord.cache.internal.sql;
 
-import io.concord.jdbc.Lexer.Token;
+import io.concord.cache.internal.sql.Lexer.Token;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The words of some SQL that can name a table or a function, and the kinds of its statements. It is no parser: it leaves out only the
- * words at which no table can stand, and the {@link Catalog} decides about the rest. So it can find too many tables, but misses none.
+ * words at which no table can stand, and the caller compares the rest with its known tables. So it can find too many tables, but misses none.
  */
-final class Words {
-    private static final Set<String> PLAIN =
-            Set.of("select", "with", "values", "table", "insert", "update", "delete", "merge", "replace", "explain");
+public final class Words {
+    private static final Set<String> PLAIN = Set.of(
+            "select", "from", "with", "values", "table", "insert", "update", "delete", "merge", "replace", "explain");
     private static final Set<String> NEUTRAL =
             Set.of("set", "reset", "savepoint", "release", "listen", "unlisten", "notify");
     private static final Set<String> UNSEEN_READS = Set.of("show", "describe", "desc", "declare", "fetch", "close");
@@ -31,24 +32,27 @@ final class Words {
     private static final Set<String> BEFORE_TABLE = Set.of("into", "update", "from", "join", "truncate");
     private static final Set<String> CLOCKS =
             Set.of("current_date", "current_time", "current_timestamp", "localtime", "localtimestamp");
-    private static final Set<String> OPERATORS = Set.of("=", "<", ">", "!", "+", "-", "|", "@");
+    private static final Set<String> OPERATORS = Set.of("=", "<", ">", "!", "+", "-", "|");
 
-    final Set<Name> tables = new LinkedHashSet<>();
-    final Map<Name, Operation> targets = new HashMap<>();
+    public final Set<Name> tables = new LinkedHashSet<>();
+    public final Map<Name, Operation> targets = new HashMap<>();
 
     /** The words before a parenthesis, and those that stand for a function without one. */
-    final Set<Name> functions = new LinkedHashSet<>();
+    public final Set<Name> functions = new LinkedHashSet<>();
 
-    final Set<Trait> traits = EnumSet.noneOf(Trait.class);
-    final Set<String> temporaryTables = new HashSet<>();
+    public final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    public final Set<String> temporaryTables = new HashSet<>();
 
     /** The names after {@code USE}. */
-    final Set<String> usedDatabases = new HashSet<>();
+    public final Set<String> usedDatabases = new HashSet<>();
+
+    /** The first word of each statement. */
+    final List<String> verbs = new ArrayList<>();
 
     /** @param qualifier the schema or alias before it; empty for none */
-    record Name(String qualifier, String text) {}
+    public record Name(String qualifier, String text) {}
 
-    enum Trait {
+    public enum Trait {
         /** It may read any table. */
         READS_UNSEEN,
         /** It may write any table. */
@@ -71,6 +75,10 @@ final class Words {
         boolean isSingle;
     }
 
+    public Words(String sql, Lexer lexer) {
+        this(lexer.tokens(sql));
+    }
+
     Words(List<Token> tokens) {
         int from = 0;
         for (int at = 0; at <= tokens.size(); at++) {
@@ -91,6 +99,7 @@ final class Words {
             return;
         }
         var verb = head.get(0);
+        verbs.add(verb);
         var second = head.size() > 1 ? head.get(1) : "";
         var plain = PLAIN.contains(verb)
                 ? List.<String>of()
@@ -130,7 +139,7 @@ final class Words {
         }
     }
 
-    private static Token token(List<Token> statement, int at) {
+    static Token token(List<Token> statement, int at) {
         return at >= 0 && at < statement.size() ? statement.get(at) : Token.NONE;
     }
 
@@ -225,6 +234,7 @@ final class Words {
                 && !after.equals(".")
                 && !after.equals("by")
                 && !before.equals("as")
+                && !before.equals("@")
                 && !OPERATORS.contains(before)
                 && !OPERATORS.contains(after)) {
             tables.add(name);
