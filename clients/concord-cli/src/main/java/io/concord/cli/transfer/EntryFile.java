@@ -145,7 +145,7 @@ record EntryFile(InputFile file, FileFormat format, String target) implements En
             case JSONL -> JsonLines.read(new TextInput(in), entries);
             case CONSUL -> PeerExports.readConsul(new TextInput(in), entries);
             case ETCD -> PeerExports.readEtcd(new TextInput(in), entries);
-            case PROPERTIES -> PropertiesText.read(in, properties);
+            case PROPERTIES -> PropertiesFile.read(in, properties);
             case YAML -> new YamlText(properties).read(new TextInput(in).whole());
             case JSON -> JsonProperties.read(new TextInput(in), properties);
             case ENV -> new EnvText(new TextInput(in).whole()).read(properties);

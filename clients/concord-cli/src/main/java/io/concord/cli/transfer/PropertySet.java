@@ -123,6 +123,10 @@ final class PropertySet {
         numberedMaps.add(BoundName.of(name));
     }
 
+    boolean isDocumentEmpty() {
+        return document.isEmpty();
+    }
+
     void endDocument() {
         var profiles = MergedDocuments.profilesOf(document);
         document.keySet().removeIf(Activation::isCondition);

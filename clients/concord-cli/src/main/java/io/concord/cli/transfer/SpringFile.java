@@ -1,6 +1,7 @@
 package io.concord.cli.transfer;
 
 import io.concord.core.protocol.properties.Activation;
+import io.concord.core.protocol.properties.PropertiesText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,9 +37,7 @@ record SpringFile(FileEntry entry, List<Map<String, String>> documents) {
         var entry = inUtf8(file, warnings);
         var text = text(entry);
         try {
-            var documents = isProperties(entry)
-                    ? io.concord.core.protocol.properties.PropertiesText.documents(text)
-                    : YamlText.documents(text);
+            var documents = isProperties(entry) ? PropertiesText.documents(text) : YamlText.documents(text);
             for (var document : documents) {
                 // Only the check of the condition matters here.
                 var unused = Activation.of(document).matches(List.of(), "none");

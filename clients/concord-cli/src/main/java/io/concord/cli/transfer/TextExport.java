@@ -98,7 +98,7 @@ final class TextExport implements Export {
 
     private String write(Map<String, String> document) throws IOException {
         return switch (format) {
-            case PROPERTIES -> PropertiesText.write(document);
+            case PROPERTIES -> PropertiesFile.write(document);
             case YAML -> YamlText.write(typed(document));
             case JSON -> JsonProperties.write(typed(document));
             case ENV -> EnvText.write(document);

@@ -81,6 +81,8 @@ class FormatsTest {
                         PROPERTIES,
                         "l[]=a, b\n#---\nspring.config.activate.on-profile=dev\nm=2",
                         "{%dev.m=2, l[0]=a, l[1]=b}"),
+                arguments(PROPERTIES, "hosts[]=a\\,b,c", "{hosts[0]=a,b, hosts[1]=c}"),
+                arguments(PROPERTIES, "l[]=a\\\\,\\ b\\u002cc,", "{l[0]=a\\, l[1]= b,c}"),
                 arguments(
                         ENV,
                         "# c\nexport A = x#y # c\nB='$C \\n #'\nC=\"a\\n\\\"b\nc\" # d\nD=\nE=#1\nF= # c",
@@ -111,6 +113,14 @@ class FormatsTest {
             }
         }
         assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void a_separator_next_to_a_comment_begins_a_document_with_a_warning() throws IOException {
+        var values = read(PROPERTIES, "a=1\n#---\n# Development\nspring.config.activate.on-profile=dev\na=2");
+
+        assertThat(values).hasToString("{%dev.a=2, a=1}");
+        assertThat(warnings).singleElement().asString().startsWith("line 4: a new document begins here");
     }
 
     static Stream<Arguments> mistakes() {

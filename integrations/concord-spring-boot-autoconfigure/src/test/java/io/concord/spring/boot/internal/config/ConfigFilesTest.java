@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -236,5 +237,21 @@ class ConfigFilesTest {
     void the_server_finds_the_documents_that_boot_finds_in_properties(String text) {
         assertThat(PropertiesText.documents(text))
                 .hasToString(ConfigFile.documents(text, false).toString());
+    }
+
+    @Test
+    void the_server_reads_random_properties_as_boot_does() {
+        var random = new Random(1);
+        // Some versions of Boot read escapes at the start of a comment, so the comments begin with text.
+        var parts =
+                "a|b|ä|$|[]|\nl[]=|=|:|,|,| |\t|\f|\n|\r\n|\r|\\\n|\\\\|\\,|\\ |\\=|\\n|\\u002c|\\u0000|# text|! text|\n#---\na|\n!---\n\n|\n#---\n# text"
+                        .split("[|]", -1);
+
+        for (int round = 0; round < 5_000; round++) {
+            var text = random.ints(random.nextInt(16), 0, parts.length)
+                    .mapToObj(part -> parts[part])
+                    .collect(Collectors.joining());
+            assertThat(PropertiesText.documents(text)).as(text).isEqualTo(ConfigFile.documents(text, false));
+        }
     }
 }
