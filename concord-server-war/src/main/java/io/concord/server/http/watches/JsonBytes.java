@@ -1,5 +1,6 @@
 package io.concord.server.http.watches;
 
+import io.concord.core.protocol.JsonStrings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -10,8 +11,6 @@ import java.util.Base64;
 final class JsonBytes {
     /** A multiple of three, so that the encoded pieces of a value together are the encoding of the whole value. */
     private static final int BASE64_PIECE_BYTES = 3 << 10;
-
-    private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
     private final PassingBuffer out;
 
@@ -80,13 +79,8 @@ final class JsonBytes {
     }
 
     private void escaped(byte octet) throws IOException {
-        if (octet == '"' || octet == '\\') {
-            write('\\');
-            write(octet);
-        } else if (octet >= 0 && octet < 0x20) {
-            raw("\\u00");
-            write(HEX[octet >> 4]);
-            write(HEX[octet & 0xf]);
+        if (JsonStrings.needsEscape(octet & 0xff)) {
+            raw(JsonStrings.escape((char) octet));
         } else {
             write(octet);
         }

@@ -1,10 +1,10 @@
 package io.concord.core.flags;
 
+import io.concord.core.protocol.JsonStrings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +96,7 @@ public record Node(@Nullable Object value, int line) {
         } else if (isObject()) {
             json.append('{');
             for (var member : members().entrySet()) {
-                quote(member.getKey(), json.append(separator));
+                json.append(separator).append(JsonStrings.quoted(member.getKey()));
                 member.getValue().write(json.append(": "), written);
                 separator = ", ";
             }
@@ -109,22 +109,10 @@ public record Node(@Nullable Object value, int line) {
             }
             json.append(']');
         } else if (value instanceof String text) {
-            quote(text, json);
+            json.append(JsonStrings.quoted(text));
         } else {
             json.append(value);
         }
-    }
-
-    private static void quote(String text, StringBuilder json) {
-        json.append('"');
-        text.codePoints().forEach(next -> {
-            if (next < ' ' || Character.getType(next) == Character.SURROGATE) {
-                json.append("\\u").append(HexFormat.of().toHexDigits((char) next));
-            } else {
-                json.append(next == '"' || next == '\\' ? "\\" : "").appendCodePoint(next);
-            }
-        });
-        json.append('"');
     }
 
     /** Returns the type of the value, for messages. */

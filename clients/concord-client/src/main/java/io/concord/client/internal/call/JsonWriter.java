@@ -1,5 +1,6 @@
 package io.concord.client.internal.call;
 
+import io.concord.core.protocol.JsonStrings;
 import java.util.Base64;
 import java.util.Map;
 
@@ -10,7 +11,7 @@ public final class JsonWriter {
     /** Adds a member: a number, a truth value, an object, a list or a map of such values, or anything else as its text. */
     public JsonWriter with(String name, Object value) {
         text.append(text.length() == 1 ? "" : ",");
-        quote(name);
+        text.append(JsonStrings.quoted(name));
         text.append(':');
         write(value);
         return this;
@@ -42,20 +43,7 @@ public final class JsonWriter {
             }
             text.append(separator.equals("[") ? "[]" : "]");
         } else {
-            quote(value.toString());
+            text.append(JsonStrings.quoted(value.toString()));
         }
-    }
-
-    private void quote(String content) {
-        text.append('"');
-        for (int i = 0; i < content.length(); i++) {
-            char c = content.charAt(i);
-            if (c < ' ') {
-                text.append(String.format("\\u%04x", (int) c));
-            } else {
-                text.append(c == '"' || c == '\\' ? "\\" : "").append(c);
-            }
-        }
-        text.append('"');
     }
 }

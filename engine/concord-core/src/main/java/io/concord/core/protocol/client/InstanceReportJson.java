@@ -1,6 +1,7 @@
 package io.concord.core.protocol.client;
 
 import io.concord.core.model.Namespace;
+import io.concord.core.protocol.JsonStrings;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.InstanceReport.Answer;
 import io.concord.core.protocol.client.InstanceReport.Cache;
@@ -78,13 +79,7 @@ public final class InstanceReportJson {
         if (value instanceof List<?> list) {
             return list.stream().map(InstanceReportJson::json).collect(Collectors.joining(",", "[", "]"));
         }
-        return value instanceof String text ? quoted(text) : value.toString();
-    }
-
-    private static String quoted(String text) {
-        return text.chars()
-                .mapToObj(c -> c < ' ' || c == '"' || c == '\\' ? "\\u%04x".formatted(c) : String.valueOf((char) c))
-                .collect(Collectors.joining("", "\"", "\""));
+        return value instanceof String text ? JsonStrings.quoted(text) : value.toString();
     }
 
     /**
