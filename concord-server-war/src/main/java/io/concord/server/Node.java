@@ -177,7 +177,7 @@ public final class Node implements AutoCloseable {
                         store,
                         new BatchLimits(limits.batchOperationsMax(), limits.batchBytesMax()),
                         member.claims(),
-                        member.relay(),
+                        member.forwarder(),
                         member.answers()),
                 new WatchService(log, watches, clock, access),
                 new LockService(store, turns, watches),

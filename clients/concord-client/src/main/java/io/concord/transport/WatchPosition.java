@@ -136,7 +136,7 @@ final class WatchPosition implements WatchFrame.Handler<WatchPosition> {
     }
 
     private WatchPosition report(
-            WatchedEvent.Type type, WatchFrame.Change change, Optional<Entry> entry, boolean quiet) {
+            WatchedEvent.Type type, WatchFrame.EntryFrame change, Optional<Entry> entry, boolean quiet) {
         if (toSkip > 0) {
             toSkip--;
         } else {

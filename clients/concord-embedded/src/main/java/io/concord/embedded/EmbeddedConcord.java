@@ -147,7 +147,7 @@ public final class EmbeddedConcord implements AutoCloseable {
      * @throws IllegalArgumentException unless the client is open and uses {@link #address}
      */
     public Fault cutOff(Concord client) {
-        return disturb(client, Relay.State.CUT);
+        return disturb(client, TcpProxy.State.CUT);
     }
 
     /**
@@ -156,7 +156,7 @@ public final class EmbeddedConcord implements AutoCloseable {
      * @throws IllegalArgumentException unless the client is open and uses {@link #address}
      */
     public Fault dropAnswers(Concord client) {
-        return disturb(client, Relay.State.SILENT);
+        return disturb(client, TcpProxy.State.SILENT);
     }
 
     /**
@@ -231,14 +231,14 @@ public final class EmbeddedConcord implements AutoCloseable {
         faults.endAll();
     }
 
-    private Fault disturb(Concord client, Relay.State state) {
-        var relay = store.links().stream()
+    private Fault disturb(Concord client, TcpProxy.State state) {
+        var proxy = store.links().stream()
                 .filter(link -> link.client().filter(client::equals).isPresent())
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("the client is closed, or does not use the address "
                         + address() + "; get one from connect() or client()"))
-                .relay();
-        return faults.disturb(relay, state);
+                .proxy();
+        return faults.disturb(proxy, state);
     }
 
     private void revoked(int holders, String otherwise) {
@@ -255,7 +255,7 @@ public final class EmbeddedConcord implements AutoCloseable {
                         link -> link
                                 .client()
                                 .map(client -> client.checkLeases(
-                                        faults.isAvailable() && link.relay().isOpen()))
+                                        faults.isAvailable() && link.proxy().isOpen()))
                                 .stream())
                 .toArray(CompletableFuture<?>[]::new);
         try {

@@ -14,12 +14,12 @@ final class Faults {
 
     private final class Open implements Fault {
         /** Null if the whole store is unavailable. */
-        private final @Nullable Relay relay;
+        private final @Nullable TcpProxy proxy;
 
-        private final Relay.State state;
+        private final TcpProxy.State state;
 
-        Open(@Nullable Relay relay, Relay.State state) {
-            this.relay = relay;
+        Open(@Nullable TcpProxy proxy, TcpProxy.State state) {
+            this.proxy = proxy;
             this.state = state;
         }
 
@@ -35,11 +35,11 @@ final class Faults {
 
     Fault makeUnavailable() {
         store.requireRunning();
-        return begin(new Open(null, Relay.State.OPEN));
+        return begin(new Open(null, TcpProxy.State.OPEN));
     }
 
-    Fault disturb(Relay relay, Relay.State state) {
-        return begin(new Open(relay, state));
+    Fault disturb(TcpProxy proxy, TcpProxy.State state) {
+        return begin(new Open(proxy, state));
     }
 
     synchronized boolean isAvailable() {
@@ -64,21 +64,21 @@ final class Faults {
     }
 
     private void apply() {
-        store.links().forEach(link -> link.relay().setState(stateOf(link.relay())));
-        boolean now = open.stream().allMatch(fault -> fault.relay != null);
+        store.links().forEach(link -> link.proxy().setState(stateOf(link.proxy())));
+        boolean now = open.stream().allMatch(fault -> fault.proxy != null);
         if (now != available) {
             store.run(server -> server.setAvailable(now));
             available = now;
         }
     }
 
-    private Relay.State stateOf(Relay relay) {
+    private TcpProxy.State stateOf(TcpProxy proxy) {
         var states = open.stream()
-                .filter(fault -> fault.relay == relay)
+                .filter(fault -> fault.proxy == proxy)
                 .map(fault -> fault.state)
                 .toList();
-        return states.contains(Relay.State.CUT)
-                ? Relay.State.CUT
-                : states.isEmpty() ? Relay.State.OPEN : Relay.State.SILENT;
+        return states.contains(TcpProxy.State.CUT)
+                ? TcpProxy.State.CUT
+                : states.isEmpty() ? TcpProxy.State.OPEN : TcpProxy.State.SILENT;
     }
 }

@@ -154,13 +154,13 @@ final class Store {
     }
 
     void dropConnections() {
-        links.forEach(link -> link.relay.dropConnections());
+        links.forEach(link -> link.proxy.dropConnections());
     }
 
     /** Ends all links, stops the node and forgets the store. */
     synchronized void remove() {
         removed = true;
-        links().forEach(link -> link.relay.close());
+        links().forEach(link -> link.proxy.close());
         links.clear();
         try {
             stop();
@@ -201,12 +201,12 @@ final class Store {
 
     /** The way of one client to this store, with a port of its own. */
     final class Link implements EmbeddedLink {
-        private final Relay relay;
+        private final TcpProxy proxy;
         private final String token;
         private volatile @Nullable Client client;
 
         private Link(InetSocketAddress listenAddress, String token) {
-            this.relay = new Relay(listenAddress, () -> nodePort);
+            this.proxy = new TcpProxy(listenAddress, () -> nodePort);
             this.token = token;
         }
 
@@ -214,8 +214,8 @@ final class Store {
             return Store.this;
         }
 
-        Relay relay() {
-            return relay;
+        TcpProxy proxy() {
+            return proxy;
         }
 
         /** Returns the Java client or cache manager that uses this link; empty for the endpoint of the store. */
@@ -225,7 +225,7 @@ final class Store {
 
         @Override
         public URI endpoint() {
-            return relay.endpoint();
+            return proxy.endpoint();
         }
 
         @Override
@@ -245,7 +245,7 @@ final class Store {
 
         @Override
         public void close() {
-            relay.close();
+            proxy.close();
             unlink(this);
         }
     }

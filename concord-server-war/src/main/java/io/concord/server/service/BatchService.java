@@ -48,13 +48,18 @@ public final class BatchService {
     private final Executor answers;
 
     public BatchService(ReplicatedLog log, StoreService store, BatchLimits limits) {
-        this(log, store, limits, Claims.NONE, Relay.NONE, Runnable::run);
+        this(log, store, limits, Claims.NONE, NoticeForwarder.NONE, Runnable::run);
     }
 
     // Justification: a record of the two parts of the leader would have no other use.
     public BatchService(
-            ReplicatedLog log, StoreService store, BatchLimits limits, Claims claims, Relay relay, Executor answers) {
-        this.notices = new NoticeRequests(log, store, relay);
+            ReplicatedLog log,
+            StoreService store,
+            BatchLimits limits,
+            Claims claims,
+            NoticeForwarder forwarder,
+            Executor answers) {
+        this.notices = new NoticeRequests(log, store, forwarder);
         this.polls = new CachePolls(log, store, answers);
         this.answers = answers;
         this.claims = claims;

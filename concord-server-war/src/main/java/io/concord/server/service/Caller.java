@@ -13,7 +13,7 @@ import io.concord.core.model.Reason;
 import io.concord.core.model.Token;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.KeyspaceView;
-import io.concord.core.state.Lease;
+import io.concord.core.state.StoredLease;
 import io.concord.core.token.TokenId;
 import java.time.Instant;
 import java.util.Optional;
@@ -129,7 +129,7 @@ public record Caller(
     }
 
     /** Returns whether the caller may use a lease: its own, or any lease if it is an administrator. */
-    public boolean mayUse(Lease lease) {
+    public boolean mayUse(StoredLease lease) {
         return lease.owner().equals(author()) || isAdministrator();
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /** Checks and counts the requests for the leader's notices, on the node that the client has asked. */
-record NoticeRequests(ReplicatedLog log, StoreService store, Relay relay) {
+record NoticeRequests(ReplicatedLog log, StoreService store, NoticeForwarder forwarder) {
     /** Never fails: each failure is the outcome. This node's rules may be outdated, so a linearizable view confirms a refusal. */
     CompletionStage<Outcome> execute(Caller caller, BatchOperation.ToLeader request, Deadline deadline) {
         var local = log.localView();
@@ -32,7 +32,7 @@ record NoticeRequests(ReplicatedLog log, StoreService store, Relay relay) {
                     store.confirmations().confirm(caller.author(), request.listen());
                     log.requireServing();
                     count(caller, request, view);
-                    return relay.serve(caller.author(), request, deadline);
+                    return forwarder.serve(caller.author(), request, deadline);
                 })
                 .handle((outcome, failure) -> failure == null ? outcome : BatchOutcomes.failed(failure));
     }

@@ -58,7 +58,7 @@ final class PolicyCommand extends CommandGroup {
 
     /** A command that changes the policy of one prefix. */
     @Command(exitCodeList = ExitCodes.INDETERMINATE_TEXT)
-    abstract static class Change extends HistorySubcommand {
+    abstract static class PolicyWrite extends HistorySubcommand {
         @Mixin
         NamespaceOption namespace = new NamespaceOption();
 
@@ -80,7 +80,7 @@ final class PolicyCommand extends CommandGroup {
                 "Creates or replaces the policy of a prefix.",
                 "The policy with the longest prefix applies to a key. Versions beyond its limits are removed for good."
             })
-    static final class Put extends Change {
+    static final class Put extends PolicyWrite {
 
         @Option(
                 names = "--versions",
@@ -122,7 +122,7 @@ final class PolicyCommand extends CommandGroup {
                 "Its keys get the policy with the next shorter prefix. If there is none, their history is removed for good."
             },
             exitCodeList = "7:the prefix has no policy")
-    static final class Delete extends Change {
+    static final class Delete extends PolicyWrite {
         @Override
         public Integer call() {
             var answer = send(selection().on(Request.delete(Routes.HISTORY_POLICIES)));

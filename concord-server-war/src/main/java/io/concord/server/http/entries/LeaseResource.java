@@ -11,7 +11,7 @@ import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.QueryParameters;
 import io.concord.core.protocol.Routes;
 import io.concord.core.state.KeyspaceView;
-import io.concord.core.state.Lease;
+import io.concord.core.state.StoredLease;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.requests.Query;
 import io.concord.server.service.Caller;
@@ -90,7 +90,7 @@ public class LeaseResource extends StoreResource {
                 : Integer.MAX_VALUE;
     }
 
-    private Response page(KeyspaceView view, Stream<Lease> leases, int limit) {
+    private Response page(KeyspaceView view, Stream<StoredLease> leases, int limit) {
         var found = leases.limit(limit + 1L).toList();
         var array = JSON.createArrayBuilder();
         found.stream().limit(limit).forEach(lease -> array.add(described(lease)));
@@ -101,11 +101,11 @@ public class LeaseResource extends StoreResource {
         return EntryResponses.json(body, view.revision()).build();
     }
 
-    private static Stream<Lease> usable(Caller caller, Iterable<Lease> leases) {
+    private static Stream<StoredLease> usable(Caller caller, Iterable<StoredLease> leases) {
         return StreamSupport.stream(leases.spliterator(), false).filter(caller::mayUse);
     }
 
-    private static Optional<Lease> usable(Caller caller, KeyspaceView view, long id) {
+    private static Optional<StoredLease> usable(Caller caller, KeyspaceView view, long id) {
         return view.lease(id).filter(caller::mayUse);
     }
 
@@ -128,7 +128,7 @@ public class LeaseResource extends StoreResource {
     }
 
     /** Returns the lease with the names of its first entries. Fails if the caller may not read all its entries. */
-    private Response withEntries(Caller caller, KeyspaceView view, Lease lease, int limit) {
+    private Response withEntries(Caller caller, KeyspaceView view, StoredLease lease, int limit) {
         var names = view.entriesOf(lease);
         var permissions =
                 names.stream().map(name -> Permission.of(Verb.READ, name)).toList();
@@ -172,7 +172,7 @@ public class LeaseResource extends StoreResource {
         return EntryResponses.json(body, alive.revision());
     }
 
-    private JsonObjectBuilder described(Lease lease) {
+    private JsonObjectBuilder described(StoredLease lease) {
         return JSON.createObjectBuilder()
                 .add("id", lease.id())
                 .add("ttl", Duration.ofMillis(lease.ttlMillis()).toString())

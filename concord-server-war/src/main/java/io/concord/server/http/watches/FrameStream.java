@@ -33,7 +33,7 @@ final class FrameStream implements WatchSink {
         var bytes =
                 frames.write(new WatchFrame.CommitBegun(commit.revision(), commit.writtenMillis(), commit.author()));
         while (events.hasNext()) {
-            bytes += frames.write(events.next().accept(new Change()));
+            bytes += frames.write(events.next().accept(new EventToFrame()));
         }
         return bytes + frames.write(new WatchFrame.CommitEnded(commit.revision()));
     }
@@ -67,7 +67,7 @@ final class FrameStream implements WatchSink {
         return withPrevious ? previous : Optional.empty();
     }
 
-    private final class Change implements ChangeEvent.Handler<WatchFrame> {
+    private final class EventToFrame implements ChangeEvent.Handler<WatchFrame> {
         @Override
         public WatchFrame entryWritten(ChangeEvent.EntryWritten event) {
             return new WatchFrame.Written(event.entry(), asked(event.previous()));

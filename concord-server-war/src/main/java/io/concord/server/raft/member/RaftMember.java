@@ -54,7 +54,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
     private static final long CHANGE_WAIT_MILLIS_MAX = 1_000;
 
     /** A change of the membership or the format level. */
-    private interface Change {
+    private interface Reconfiguration {
         Proposed on(Replica replica, long now, Consumer<ProposalOutcome> whenDecided);
     }
 
@@ -315,7 +315,7 @@ public final class RaftMember implements Settable, DynamicMembership, AutoClosea
                         : new RaftLeaderException("no leader is known; nothing happened"));
     }
 
-    private CompletableFuture<byte @Nullable []> change(Change change) {
+    private CompletableFuture<byte @Nullable []> change(Reconfiguration change) {
         var askedMillis = ReplicaThread.nowMillis();
         return onThread((member, now, result) -> {
             if (ReplicaThread.nowMillis() - askedMillis > CHANGE_WAIT_MILLIS_MAX) {

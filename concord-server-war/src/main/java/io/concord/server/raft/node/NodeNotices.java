@@ -14,7 +14,7 @@ import io.concord.server.raft.peers.PeerMessage;
 import io.concord.server.raft.peers.RelayExchange;
 import io.concord.server.service.Deadline;
 import io.concord.server.service.IndeterminateException;
-import io.concord.server.service.Relay;
+import io.concord.server.service.NoticeForwarder;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.UnavailableException;
@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the requests for notices: as the leader from its {@link NoticeBoard}, and otherwise by forwarding them. Thread-safe. */
-final class NodeNotices implements Relay {
+final class NodeNotices implements NoticeForwarder {
     private static final CompletionStage<Optional<BatchOutcome>> NO_LEADER =
             CompletableFuture.completedFuture(Optional.empty());
 

@@ -31,9 +31,9 @@ import io.concord.server.raft.requests.Replies;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterControl;
 import io.concord.server.service.DiskUse;
+import io.concord.server.service.NoticeForwarder;
 import io.concord.server.service.PeerProbe;
 import io.concord.server.service.PeerReports;
-import io.concord.server.service.Relay;
 import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.cache.CacheUse;
 import io.concord.server.service.cache.Claims;
@@ -189,7 +189,7 @@ public final class RaftNode implements AutoCloseable {
         return subscribers;
     }
 
-    public Relay relay() {
+    public NoticeForwarder forwarder() {
         return notices;
     }
 

@@ -25,9 +25,9 @@ import io.concord.core.model.Value;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Outcome;
 import io.concord.core.state.KeyspaceView;
-import io.concord.core.state.Lease;
 import io.concord.core.state.NamespaceSummary;
 import io.concord.core.state.Revocation;
+import io.concord.core.state.StoredLease;
 import io.concord.core.token.IssuedToken;
 import io.concord.core.token.SigningKey;
 import io.concord.core.token.TokenBearer;
@@ -129,8 +129,8 @@ class ReleasedDataTest {
     void leases_have_their_owners_and_deadlines() {
         assertThat(view().leases())
                 .containsExactly(
-                        new Lease(1, 1_576_800_000_000L, 1_576_800_001_473L, ALICE),
-                        new Lease(2, 630_720_000_000L, 630_720_001_478L, ALICE));
+                        new StoredLease(1, 1_576_800_000_000L, 1_576_800_001_473L, ALICE),
+                        new StoredLease(2, 630_720_000_000L, 630_720_001_478L, ALICE));
     }
 
     @Test

@@ -58,7 +58,7 @@ public sealed interface BackupRecord {
      *
      * @param deadlineMillis when the lease ends, in the time of the cluster that was backed up
      */
-    record Lease(long id, long ttlMillis, long deadlineMillis, Author owner) implements BackupRecord {
+    record SavedLease(long id, long ttlMillis, long deadlineMillis, Author owner) implements BackupRecord {
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.lease(this);
@@ -134,7 +134,7 @@ public sealed interface BackupRecord {
 
     /** One method for each type of record. */
     interface Handler<R> {
-        R lease(Lease lease);
+        R lease(SavedLease lease);
 
         R revocation(Revocation revocation);
 

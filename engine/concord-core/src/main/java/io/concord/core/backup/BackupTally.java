@@ -68,7 +68,7 @@ public record BackupTally(
 
     private record Counting(BackupTally before) implements BackupRecord.Handler<BackupTally> {
         @Override
-        public BackupTally lease(BackupRecord.Lease lease) {
+        public BackupTally lease(BackupRecord.SavedLease lease) {
             var totals = before.totals;
             require(
                     before.space == null && totals.revocations() == 0 && !totals.hasRules(),

@@ -117,7 +117,7 @@ public final class RecordFormat {
         int kind = in.u8();
         return switch (kind) {
             case LEASE ->
-                new BackupRecord.Lease(
+                new BackupRecord.SavedLease(
                         in.i64(),
                         Limits.requireTtl("ttl of a lease", in.i64()),
                         requireLeaseDeadline(in.i64()),
@@ -160,7 +160,7 @@ public final class RecordFormat {
 
     private static final class Writer implements BackupRecord.Handler<ByteWriter> {
         @Override
-        public ByteWriter lease(BackupRecord.Lease lease) {
+        public ByteWriter lease(BackupRecord.SavedLease lease) {
             var out = new ByteWriter().u8(LEASE).i64(lease.id()).i64(lease.ttlMillis());
             return EntryFormat.writeAuthor(out.i64(lease.deadlineMillis()), lease.owner());
         }

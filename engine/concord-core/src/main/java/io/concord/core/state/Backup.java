@@ -21,7 +21,8 @@ final class Backup {
         int level = Math.min(levelMax, levelNeeded(view, history));
         var backup = BackupWriter.begin(out, header, level);
         for (var lease : view.state().leases()) {
-            backup.write(new BackupRecord.Lease(lease.id(), lease.ttlMillis(), lease.deadlineMillis(), lease.owner()));
+            backup.write(
+                    new BackupRecord.SavedLease(lease.id(), lease.ttlMillis(), lease.deadlineMillis(), lease.owner()));
         }
         for (var revocation : view.state().revocations()) {
             backup.write(new BackupRecord.Revocation(revocation.tokens(), revocation.deadlineMillis()));

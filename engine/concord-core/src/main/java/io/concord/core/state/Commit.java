@@ -17,15 +17,15 @@ public final class Commit implements Iterable<ChangeEvent> {
     private final long revision;
     private final Author author;
     private final long writtenMillis;
-    private final List<Change> changes;
+    private final List<CommitPart> changes;
     private final long bytes;
 
-    Commit(long revision, Author author, long writtenMillis, List<Change> changes) {
+    Commit(long revision, Author author, long writtenMillis, List<CommitPart> changes) {
         this.revision = revision;
         this.author = author;
         this.writtenMillis = writtenMillis;
         this.changes = List.copyOf(changes);
-        long sum = Change.EVENT_BYTES;
+        long sum = CommitPart.EVENT_BYTES;
         for (var change : changes) {
             sum += change.bytes();
         }
@@ -48,7 +48,7 @@ public final class Commit implements Iterable<ChangeEvent> {
 
     /** Returns the number of events. */
     public long size() {
-        return changes.stream().mapToLong(Change::count).sum();
+        return changes.stream().mapToLong(CommitPart::count).sum();
     }
 
     /** Creates each event only when it is read, because there may be a million. */
@@ -79,7 +79,8 @@ public final class Commit implements Iterable<ChangeEvent> {
     /** Passes the name of each created or updated entry. Takes no time for the removal of many entries. */
     public void forEachWritten(Consumer<EntryName> action) {
         for (var change : changes) {
-            if (change instanceof Change.Single single && single.event() instanceof ChangeEvent.EntryWritten written) {
+            if (change instanceof CommitPart.Single single
+                    && single.event() instanceof ChangeEvent.EntryWritten written) {
                 action.accept(new EntryName(written.namespace(), written.key()));
             }
         }
@@ -92,7 +93,7 @@ public final class Commit implements Iterable<ChangeEvent> {
                 .forEach(change -> action.accept(change.events().next(), change.count()));
     }
 
-    List<Change> changes() {
+    List<CommitPart> changes() {
         return changes;
     }
 

@@ -90,7 +90,7 @@ final class Draft {
      * Returns a lease that the author may use. Null if the lease does not exist or belongs to another author: the author must not
      * learn which.
      */
-    @Nullable Lease lease(long id) {
+    @Nullable StoredLease lease(long id) {
         var lease = leases.get(id);
         boolean isUsable = lease != null
                 && (moment.leasePermissions().ofOthers() || lease.owner().equals(moment.author()));
@@ -141,7 +141,7 @@ final class Draft {
     void forget(Namespace namespace, PersistentMap<Key, Entry> removed) {
         entries.forget(namespace, removed);
         if (restored != null && restored.history().isStarted()) {
-            var expired = new Change.ManyRemoved(namespace, removed, 0, revision(), Removal.EXPIRED);
+            var expired = new CommitPart.ManyRemoved(namespace, removed, 0, revision(), Removal.EXPIRED);
             var commit = new Commit(revision(), Author.CONCORD, moment.writtenMillis(), List.of(expired));
             history = Recording.of(history, commit, moment, contents());
         }
@@ -166,11 +166,11 @@ final class Draft {
         return restored == null ? entries.revision() : restored.head().revision();
     }
 
-    void put(Lease lease) {
+    void put(StoredLease lease) {
         leases = leases.put(lease);
     }
 
-    void remove(Lease lease) {
+    void remove(StoredLease lease) {
         leases = leases.remove(lease.id());
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class DraftEntries {
     private final State before;
     private final Moment moment;
-    private final List<Change> changes = new ArrayList<>();
+    private final List<CommitPart> changes = new ArrayList<>();
     private Contents contents;
     private final DraftInvalidations invalidations;
     private final LoanGate gate;
@@ -116,8 +116,8 @@ final class DraftEntries {
                 maxAge(space).ofWrite(at.key(), lifetime),
                 tags);
         contents = contents.with(at.namespace(), space.put(entry, previous));
-        changes.add(
-                new Change.Single(new ChangeEvent.EntryWritten(at.namespace(), entry, Optional.ofNullable(previous))));
+        changes.add(new CommitPart.Single(
+                new ChangeEvent.EntryWritten(at.namespace(), entry, Optional.ofNullable(previous))));
         return entry;
     }
 
@@ -125,7 +125,7 @@ final class DraftEntries {
         gate.changes(namespace, entry.key());
         invalidations.ofKey(namespace, entry.key());
         remove(namespace, entry);
-        changes.add(new Change.Single(new ChangeEvent.EntryDeleted(namespace, entry, nextRevision(), false)));
+        changes.add(new CommitPart.Single(new ChangeEvent.EntryDeleted(namespace, entry, nextRevision(), false)));
     }
 
     void expire(Namespace namespace, Entry entry) {
@@ -134,7 +134,7 @@ final class DraftEntries {
             lending().release(new Recalls.Keys(namespace, List.of(entry.key())));
         }
         remove(namespace, entry);
-        changes.add(new Change.Single(new ChangeEvent.EntryExpired(namespace, entry, nextRevision())));
+        changes.add(new CommitPart.Single(new ChangeEvent.EntryExpired(namespace, entry, nextRevision())));
     }
 
     /** Replaces the lifetime of an existing entry. Makes no commit, because the revision of the entry stays the same. */
@@ -183,7 +183,7 @@ final class DraftEntries {
     }
 
     /** Returns the number of removed entries. */
-    long removeLeased(Namespace namespace, Lease lease, Removal removal) {
+    long removeLeased(Namespace namespace, StoredLease lease, Removal removal) {
         var space = space(namespace);
         var removed = space.ofLease(lease.id());
         return removed.isEmpty() ? 0 : removeAll(namespace, removed, space.withoutLease(lease.id(), removed), removal);
@@ -238,7 +238,7 @@ final class DraftEntries {
 
     private void changed(Namespace namespace, PersistentMap<Key, Entry> removed, long bytes, Removal removal) {
         gate.removes(namespace, removed);
-        changes.add(new Change.ManyRemoved(namespace, removed, bytes, nextRevision(), removal));
+        changes.add(new CommitPart.ManyRemoved(namespace, removed, bytes, nextRevision(), removal));
     }
 
     private void remove(Namespace namespace, Entry entry) {

@@ -39,7 +39,7 @@ final class Expiration {
     private long reachable(long timeMillis) {
         // The latest deadline is at the head, where an earlier one replaces it.
         var due = new PriorityQueue<Long>(Comparator.reverseOrder());
-        collect(new Values<>(draft.leases().byDeadline().iterator()), Lease::deadlineMillis, timeMillis, due);
+        collect(new Values<>(draft.leases().byDeadline().iterator()), StoredLease::deadlineMillis, timeMillis, due);
         for (var space : draft.contents().spaces()) {
             collect(space.getValue().deadlines(), SecondaryIndexes.Position::number, timeMillis, due);
         }

@@ -132,7 +132,7 @@ public final class HistoryView {
         return history.level() < FormatLevel.CACHES
                 ? 0
                 : commit.changes().stream()
-                        .filter(change -> change instanceof Change.Single single
+                        .filter(change -> change instanceof CommitPart.Single single
                                 && single.event() instanceof ChangeEvent.EntryWritten written
                                 && Recording.isRewrite(written.previous(), written.entry()))
                         .count();

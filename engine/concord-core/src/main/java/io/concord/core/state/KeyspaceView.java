@@ -94,22 +94,22 @@ public final class KeyspaceView {
     }
 
     /** Returns the leases in ascending order of their ids. */
-    public Iterable<Lease> leases() {
+    public Iterable<StoredLease> leases() {
         return state.leases();
     }
 
     /** Returns the leases with a greater id, in ascending order. */
-    public Iterable<Lease> leasesAfter(long lastId) {
+    public Iterable<StoredLease> leasesAfter(long lastId) {
         return () ->
                 new Values<>(state.leases().byId().dropWhile(id -> id <= lastId).iterator());
     }
 
-    public Optional<Lease> lease(long id) {
+    public Optional<StoredLease> lease(long id) {
         return Optional.ofNullable(state.leases().get(id));
     }
 
     /** Returns the names of all entries that expire with a lease. */
-    public List<EntryName> entriesOf(Lease lease) {
+    public List<EntryName> entriesOf(StoredLease lease) {
         var names = new ArrayList<EntryName>();
         for (var space : state.contents().spaces()) {
             for (var entry : space.getValue().ofLease(lease.id())) {

@@ -5,7 +5,7 @@ final class LeaseEnd {
     private LeaseEnd() {}
 
     /** Removes the lease and its entries from the draft. Returns the number of entries. */
-    static long of(Lease lease, Draft draft, Removal removal) {
+    static long of(StoredLease lease, Draft draft, Removal removal) {
         draft.remove(lease);
         long count = 0;
         for (var space : draft.contents().spaces()) {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param lastId the greatest id that was ever assigned
  */
 record Leases(
-        PersistentMap<Long, Lease> byId,
-        PersistentMap<Due, Lease> byDeadline,
+        PersistentMap<Long, StoredLease> byId,
+        PersistentMap<Due, StoredLease> byDeadline,
         PersistentMap<Owner, Integer> counts,
         long lastId)
-        implements Iterable<Lease> {
+        implements Iterable<StoredLease> {
     static final Leases NONE = afterId(0);
 
     /** Approximate memory of a lease in bytes: objects, the name of its owner, and tree nodes. */
@@ -23,7 +23,7 @@ record Leases(
 
     /** The deadline of a lease, ordered by time and then by id. */
     record Due(long deadlineMillis, long id) implements Comparable<Due> {
-        static Due of(Lease lease) {
+        static Due of(StoredLease lease) {
             return new Due(lease.deadlineMillis(), lease.id());
         }
 
@@ -47,7 +47,7 @@ record Leases(
         return new Leases(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), lastId);
     }
 
-    @Nullable Lease get(long id) {
+    @Nullable StoredLease get(long id) {
         return byId.get(id);
     }
 
@@ -66,7 +66,7 @@ record Leases(
     }
 
     /** Adds a lease, or replaces the one with the same id. */
-    Leases put(Lease lease) {
+    Leases put(StoredLease lease) {
         var rest = remove(lease.id());
         return new Leases(
                 rest.byId.put(lease.id(), lease),
@@ -89,13 +89,13 @@ record Leases(
     }
 
     /** Returns the leases that expire at this time or before, the earliest first. */
-    PersistentMap<Due, Lease> dueBy(long timeMillis) {
+    PersistentMap<Due, StoredLease> dueBy(long timeMillis) {
         return byDeadline.takeWhile(due -> due.deadlineMillis() <= timeMillis);
     }
 
     /** Iterates in ascending order of ids. */
     @Override
-    public Iterator<Lease> iterator() {
+    public Iterator<StoredLease> iterator() {
         return new Values<>(byId.iterator());
     }
 }

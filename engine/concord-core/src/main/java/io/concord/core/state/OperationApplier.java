@@ -166,7 +166,7 @@ final class OperationApplier extends StepApplier {
             return new Refusal.QuotaExceeded(draft.revisionBefore(), Refusal.Quota.LEASES_OF_AUTHOR, grantedMax);
         }
         long id = draft.leases().lastId() + 1;
-        draft.put(new Lease(id, grant.ttlMillis(), moment.deadlineAfter(grant.ttlMillis()), moment.author()));
+        draft.put(new StoredLease(id, grant.ttlMillis(), moment.deadlineAfter(grant.ttlMillis()), moment.author()));
         return new DataOutcome.LeaseAlive(draft.revision(), id, grant.ttlMillis());
     }
 

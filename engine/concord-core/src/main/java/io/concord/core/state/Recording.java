@@ -47,8 +47,8 @@ final class Recording {
         return before;
     }
 
-    private static boolean mayBeKept(Change change, Policies policies) {
-        return !(change instanceof Change.Single single)
+    private static boolean mayBeKept(CommitPart change, Policies policies) {
+        return !(change instanceof CommitPart.Single single)
                 || policies.keeping(
                                 single.event().namespace(), single.event().key().text())
                         != null;
@@ -92,15 +92,15 @@ final class Recording {
         return after == null ? !newest.kind().removes() : after.revision() == commit.revision();
     }
 
-    private void collect(Change change) {
-        if (change instanceof Change.ManyRemoved many) {
+    private void collect(CommitPart change) {
+        if (change instanceof CommitPart.ManyRemoved many) {
             for (var stored : before.policies().ascending()) {
                 if (stored.policy().keeps() && stored.scope().namespace().equals(many.namespace())) {
                     var part = partOf(stored, many.removed());
                     collect(stored, part.size(), many.eventsOf(part));
                 }
             }
-        } else if (change instanceof Change.Single single) {
+        } else if (change instanceof CommitPart.Single single) {
             var stored = before.policies()
                     .keeping(single.event().namespace(), single.event().key().text());
             if (stored != null) {

@@ -100,9 +100,9 @@ final class RestoreStaging implements BackupRecord.Handler<Boolean> {
     }
 
     @Override
-    public Boolean lease(BackupRecord.Lease lease) {
+    public Boolean lease(BackupRecord.SavedLease lease) {
         long id = before.head().firstLeaseId() + leaseIds.size();
-        leases = leases.put(new Lease(id, lease.ttlMillis(), here(lease.deadlineMillis()), lease.owner()));
+        leases = leases.put(new StoredLease(id, lease.ttlMillis(), here(lease.deadlineMillis()), lease.owner()));
         leaseIds = leaseIds.put(lease.id(), id);
         return true;
     }

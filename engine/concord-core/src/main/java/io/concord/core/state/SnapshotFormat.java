@@ -183,13 +183,14 @@ final class SnapshotFormat {
         return new StoredRule(RuleFormat.read(in), revision);
     }
 
-    static ByteWriter write(Lease lease) {
+    static ByteWriter write(StoredLease lease) {
         var out = new ByteWriter().i64(lease.id()).i64(lease.ttlMillis()).i64(lease.deadlineMillis());
         return EntryFormat.writeAuthor(out, lease.owner());
     }
 
-    static Lease readLease(ByteReader in) {
-        return new Lease(in.i64(), Limits.requireTtl("ttl of a lease", in.i64()), in.i64(), EntryFormat.readAuthor(in));
+    static StoredLease readLease(ByteReader in) {
+        return new StoredLease(
+                in.i64(), Limits.requireTtl("ttl of a lease", in.i64()), in.i64(), EntryFormat.readAuthor(in));
     }
 
     /** The values that precede the contents of a restore in progress. */

@@ -143,9 +143,9 @@ final class SnapshotReader {
         int events = frame.i32();
         frame.expectEnd();
         require(events > 0, "a commit with " + events + " events");
-        var changes = new ArrayList<Change>();
+        var changes = new ArrayList<CommitPart>();
         for (int i = 0; i < events; i++) {
-            changes.add(new Change.Single(in.read(event -> EventFormat.read(event, revision))));
+            changes.add(new CommitPart.Single(in.read(event -> EventFormat.read(event, revision))));
         }
         return new Commit(revision, author, writtenMillis, changes);
     }

@@ -209,7 +209,7 @@ class BackupFileTest {
 
     @Test
     void records_out_of_order_are_refused() {
-        var lease = new BackupRecord.Lease(3, 1, 1, Samples.ALICE);
+        var lease = new BackupRecord.SavedLease(3, 1, 1, Samples.ALICE);
         var cats = new BackupRecord.Space(new Namespace("cats"), NamespaceSettings.NONE);
         var a = stored("a");
         var b = stored("b");
@@ -255,7 +255,7 @@ class BackupFileTest {
     @Test
     void deadlines_outside_the_valid_range_are_refused() {
         for (long deadline : new long[] {-1, Long.MAX_VALUE - 1, 1L << 62}) {
-            var lease = new BackupRecord.Lease(1, 1, deadline, Samples.ALICE);
+            var lease = new BackupRecord.SavedLease(1, 1, deadline, Samples.ALICE);
             assertThatThrownBy(() -> RecordFormat.decode(RecordFormat.encode(lease)))
                     .isInstanceOf(FormatException.class)
                     .hasMessage("backup has an invalid deadline: " + deadline);
@@ -263,7 +263,7 @@ class BackupFileTest {
         var entry = entry("a", "1", 1, 1, Lifetime.until(Long.MAX_VALUE - 1));
         assertThatThrownBy(() -> RecordFormat.decode(RecordFormat.encode(entry)))
                 .hasMessage("backup has an invalid deadline: " + (Long.MAX_VALUE - 1));
-        var endless = new BackupRecord.Lease(1, 1, Long.MAX_VALUE, Samples.ALICE);
+        var endless = new BackupRecord.SavedLease(1, 1, Long.MAX_VALUE, Samples.ALICE);
         assertThatThrownBy(() -> RecordFormat.decode(RecordFormat.encode(endless)))
                 .hasMessage("backup has a lease without a deadline");
     }

@@ -72,7 +72,7 @@ public final class SampleBackup {
     /** Returns the records that version 1 of the format supports. */
     public static List<BackupRecord> recordsWithoutRules() {
         return List.of(
-                new BackupRecord.Lease(3, 30_000, 20_000, Samples.ALICE),
+                new BackupRecord.SavedLease(3, 30_000, 20_000, Samples.ALICE),
                 new BackupRecord.Revocation(TokenSelector.ofId("https://idp", "t-1"), BackupRecord.Revocation.FOREVER),
                 new BackupRecord.Revocation(new TokenSelector("https://idp", "", "bob", 5_000), 60_000),
                 new BackupRecord.Space(Samples.CONFIG, new NamespaceSettings(60_000, 1_000, 1L << 33)),

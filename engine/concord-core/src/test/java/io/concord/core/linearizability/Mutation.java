@@ -91,7 +91,7 @@ enum Mutation {
         }
     };
 
-    private interface Change {
+    private interface Rewrite {
         Optional<Result> of(Operation operation, List<Operation> earlierNewestFirst);
     }
 
@@ -99,7 +99,7 @@ enum Mutation {
     abstract Optional<List<Operation>> of(List<Operation> operations, Random random);
 
     private static Optional<List<Operation>> change(
-            List<Operation> operations, Random random, Class<? extends Action> action, Change change) {
+            List<Operation> operations, Random random, Class<? extends Action> action, Rewrite change) {
         var start = random.nextInt(operations.size());
         for (var i = 0; i < operations.size(); i++) {
             var index = (start + i) % operations.size();

@@ -53,7 +53,7 @@ class KeyspaceViewTest {
     @Test
     void the_leases_of_a_restore_count_as_memory_while_it_is_in_progress() {
         var keyspace = new Keyspace();
-        var lease = new BackupRecord.Lease(7, 5_000, 5_000, Samples.ALICE);
+        var lease = new BackupRecord.SavedLease(7, 5_000, 5_000, Samples.ALICE);
         keyspace.apply(0, Samples.write("r1", 100, new Administration.BeginRestore(1, 0, true)));
         long begun = keyspace.view().memoryBytes();
 

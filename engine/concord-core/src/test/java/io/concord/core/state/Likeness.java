@@ -60,7 +60,7 @@ record Likeness(NaiveStore naive, KeyspaceView view) {
         var state = naive.state();
         assertThat(view.leases())
                 .containsExactlyElementsOf(state.leases.values().stream()
-                        .sorted(Comparator.comparingLong(Lease::id))
+                        .sorted(Comparator.comparingLong(StoredLease::id))
                         .toList());
         for (var lease : view.leases()) {
             assertThat(lease.deadlineMillis()).isGreaterThan(view.timeMillis());

@@ -97,7 +97,7 @@ record NaiveRestore(
         }
     }
 
-    private void put(NaiveState state, EntryName at, Entry entry, Map<Long, Lease> leases, long timeMillis) {
+    private void put(NaiveState state, EntryName at, Entry entry, Map<Long, StoredLease> leases, long timeMillis) {
         var there = entry.lifetime();
         Lifetime lifetime = there;
         if (there.hasLease()) {
@@ -126,13 +126,13 @@ record NaiveRestore(
         state.restoredWrittenMillis = Math.max(state.restoredWrittenMillis, entry.writtenMillis());
     }
 
-    private Map<Long, Lease> leases() {
-        var leases = new HashMap<Long, Lease>();
+    private Map<Long, StoredLease> leases() {
+        var leases = new HashMap<Long, StoredLease>();
         for (var record : records) {
-            if (record instanceof BackupRecord.Lease lease) {
+            if (record instanceof BackupRecord.SavedLease lease) {
                 leases.put(
                         lease.id(),
-                        new Lease(
+                        new StoredLease(
                                 firstLeaseId + leases.size(),
                                 lease.ttlMillis(),
                                 here(lease.deadlineMillis()),

@@ -295,7 +295,7 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
             return new Refusal.QuotaExceeded(state.revision, Refusal.Quota.LEASES_OF_AUTHOR, permissions.grantedMax());
         }
         long id = ++state.lastLeaseId;
-        state.leases.put(id, new Lease(id, grant.ttlMillis(), timeMillis + grant.ttlMillis() + 1, author));
+        state.leases.put(id, new StoredLease(id, grant.ttlMillis(), timeMillis + grant.ttlMillis() + 1, author));
         return new DataOutcome.LeaseAlive(state.revision, id, grant.ttlMillis());
     }
 
@@ -307,7 +307,7 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
         }
         state.leases.put(
                 lease.id(),
-                new Lease(lease.id(), lease.ttlMillis(), timeMillis + lease.ttlMillis() + 1, lease.owner()));
+                new StoredLease(lease.id(), lease.ttlMillis(), timeMillis + lease.ttlMillis() + 1, lease.owner()));
         return new DataOutcome.LeaseAlive(state.revision, lease.id(), lease.ttlMillis());
     }
 
@@ -614,7 +614,7 @@ final class NaiveRules implements DataOperation.Handler<Outcome>, Administration
         return lease == null || isOfOther(lease) ? new Refusal.LeaseMissing(state.revision, with.leaseId()) : null;
     }
 
-    private boolean isOfOther(Lease lease) {
+    private boolean isOfOther(StoredLease lease) {
         return !permissions.ofOthers() && !lease.owner().equals(author);
     }
 

@@ -30,7 +30,7 @@ final class NaiveState {
     final Map<Namespace, EvictionSettings> eviction = new HashMap<>();
     final Map<Namespace, Long> evictions = new HashMap<>();
     final Map<EntryName, Entry> entries = new HashMap<>();
-    final Map<Long, Lease> leases = new HashMap<>();
+    final Map<Long, StoredLease> leases = new HashMap<>();
     final List<ChangeEvent> events = new ArrayList<>();
     final Map<Long, Revocation> revocations = new TreeMap<>();
     final Map<String, StoredRule> rules = new TreeMap<>();

@@ -193,7 +193,7 @@ final class NaiveStore {
         long reached = due.size() > deadlinesMax ? due.get(deadlinesMax - 1) : untilMillis;
         state.leases.values().stream()
                 .filter(lease -> lease.deadlineMillis() <= reached)
-                .sorted(Comparator.comparingLong(Lease::deadlineMillis).thenComparingLong(Lease::id))
+                .sorted(Comparator.comparingLong(StoredLease::deadlineMillis).thenComparingLong(StoredLease::id))
                 .forEach(lease -> state.expire(state.ofLease(lease.id())));
         state.leases.values().removeIf(lease -> lease.deadlineMillis() <= reached);
         state.expire(state.named(name -> deadline(state, name) <= reached).stream()

@@ -56,7 +56,7 @@ final class SimulatedRestores {
         var records = new ArrayList<BackupRecord>();
         int leases = random.nextInt(3);
         for (int i = 0; i < leases; i++) {
-            records.add(new BackupRecord.Lease(
+            records.add(new BackupRecord.SavedLease(
                     5L + i, 1 + random.nextInt(12), BACKUP_MILLIS + random.nextInt(12), new Author("", "bob")));
         }
         for (var name : List.of("a", "b", "c")) {

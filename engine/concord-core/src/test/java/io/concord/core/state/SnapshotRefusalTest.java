@@ -325,7 +325,7 @@ class SnapshotRefusalTest {
     }
 
     private static ByteWriter lease(long id, long ttlMillis, long deadlineMillis) {
-        return SnapshotFormat.write(new Lease(id, ttlMillis, deadlineMillis, Samples.ALICE));
+        return SnapshotFormat.write(new StoredLease(id, ttlMillis, deadlineMillis, Samples.ALICE));
     }
 
     private static ByteWriter entry(String key, long revision, Lifetime lifetime) {

@@ -18,7 +18,7 @@ final class VoteFile {
 
     private static final SmallFile FORMAT = new SmallFile(NAME, "CNVT", 1);
 
-    private record Slot(long number, HardState state) {}
+    private record SavedVote(long number, HardState state) {}
 
     private final Disk disk;
     private final DiskFile file;
@@ -115,7 +115,7 @@ final class VoteFile {
     }
 
     /** Repairs a damaged or old slot. The good slot may be in the page cache only, so it is synced first. */
-    private void repair(@Nullable Slot first, @Nullable Slot second) throws IOException {
+    private void repair(@Nullable SavedVote first, @Nullable SavedVote second) throws IOException {
         file.sync();
         if (first == null || first.number() < number) {
             put(slotOf(number, state), 0);
@@ -135,13 +135,13 @@ final class VoteFile {
         return FORMAT.encode(content);
     }
 
-    private static @Nullable Slot slot(Disk disk, byte[] bytes) {
+    private static @Nullable SavedVote slot(Disk disk, byte[] bytes) {
         return FORMAT.read(disk, bytes, in -> {
             var number = in.i64();
             var term = in.i64();
             var voted = in.bool();
             var member = in.string();
-            return new Slot(number, new HardState(term, voted ? member : null));
+            return new SavedVote(number, new HardState(term, voted ? member : null));
         });
     }
 }

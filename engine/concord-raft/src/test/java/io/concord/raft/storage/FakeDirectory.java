@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The names of the files on a {@link FakeDisk}: the visible ones, the synced ones, and the changes between them. */
 final class FakeDirectory {
-    private enum Change {
+    private enum NameChange {
         MADE,
         RENAMED,
         DELETED
     }
 
     /** A change of the directory that may not have reached the disk. */
-    private record Named(Change change, String name, String to, FakeFile file) {
+    private record Named(NameChange change, String name, String to, FakeFile file) {
         void on(NavigableMap<String, FakeFile> names) {
-            if (change != Change.MADE) {
+            if (change != NameChange.MADE) {
                 names.remove(name, file);
             }
-            if (change != Change.DELETED) {
+            if (change != NameChange.DELETED) {
                 names.put(to, file);
             }
         }
@@ -47,14 +47,14 @@ final class FakeDirectory {
 
     FakeFile make(String name) {
         var file = new FakeFile();
-        changed(new Named(Change.MADE, name, name, file));
+        changed(new Named(NameChange.MADE, name, name, file));
         return file;
     }
 
     void delete(String name) {
         var file = names.get(name);
         if (file != null) {
-            changed(new Named(Change.DELETED, name, name, file));
+            changed(new Named(NameChange.DELETED, name, name, file));
         }
     }
 
@@ -63,7 +63,7 @@ final class FakeDirectory {
         if (file == null) {
             throw new IOException("there is no " + from);
         }
-        changed(new Named(Change.RENAMED, from, to, file));
+        changed(new Named(NameChange.RENAMED, from, to, file));
     }
 
     /** Returns the file with this name, which is created if necessary. Its name is on disk from now on. */
@@ -103,7 +103,7 @@ final class FakeDirectory {
     }
 
     private boolean isLost(Named change) {
-        return loseRenames && change.change() == Change.RENAMED;
+        return loseRenames && change.change() == NameChange.RENAMED;
     }
 
     private void changed(Named change) {

@@ -125,7 +125,7 @@ final class FrameFormat {
             return new ByteWriter().u8(ENDED).string(ended.reason()).i64(ended.resumeRevision());
         }
 
-        private static ByteWriter gone(int tag, WatchFrame.Change change) {
+        private static ByteWriter gone(int tag, WatchFrame.EntryFrame change) {
             var out = change.previous().map(EntryFormat::writerFor).orElseGet(ByteWriter::new);
             return EntryFormat.writeOptionalEntry(
                     out.u8(tag).string(change.key().text()), change.previous());

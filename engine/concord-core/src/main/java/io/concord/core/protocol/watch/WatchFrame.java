@@ -16,7 +16,7 @@ public sealed interface WatchFrame {
     <R> R accept(Handler<R> handler);
 
     /** A change of one entry. It belongs to the commit of the last {@link CommitBegun}. */
-    sealed interface Change extends WatchFrame {
+    sealed interface EntryFrame extends WatchFrame {
         Key key();
 
         /** Returns the entry before the change, if it was requested and existed. */
@@ -44,7 +44,7 @@ public sealed interface WatchFrame {
     }
 
     /** An entry was created or replaced. */
-    record Written(Entry entry, Optional<Entry> previous) implements Change {
+    record Written(Entry entry, Optional<Entry> previous) implements EntryFrame {
         @Override
         public Key key() {
             return entry.key();
@@ -61,7 +61,7 @@ public sealed interface WatchFrame {
      *
      * @param quiet whether listeners of a cache should ignore the event
      */
-    record Deleted(Key key, Optional<Entry> previous, boolean quiet) implements Change {
+    record Deleted(Key key, Optional<Entry> previous, boolean quiet) implements EntryFrame {
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.deleted(this);
@@ -69,7 +69,7 @@ public sealed interface WatchFrame {
     }
 
     /** An entry expired, or its lease ended without being kept alive. */
-    record Expired(Key key, Optional<Entry> previous) implements Change {
+    record Expired(Key key, Optional<Entry> previous) implements EntryFrame {
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.expired(this);

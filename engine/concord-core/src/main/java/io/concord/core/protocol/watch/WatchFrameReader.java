@@ -80,7 +80,7 @@ public final class WatchFrameReader {
         if (over) {
             throw misplaced(frame, "after the end of the watch");
         }
-        if (frame instanceof WatchFrame.Change) {
+        if (frame instanceof WatchFrame.EntryFrame) {
             require(frame, open != NONE);
             changed = true;
         } else if (frame instanceof WatchFrame.CommitEnded ended) {

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Takes a client's notices to the leader, and brings back its news. */
-public interface Relay {
-    /** The relay of a log without a leader's memory. */
-    Relay NONE = (author, request, deadline) ->
+public interface NoticeForwarder {
+    /** The forwarder of a log without a leader's memory. */
+    NoticeForwarder NONE = (author, request, deadline) ->
             CompletableFuture.failedFuture(UnavailableException.notNow("this node relays no notices"));
 
     /** Completes with the leader's answer, on a thread that must not block. Fails with a {@link RequestFailure}, at the deadline at the latest. */

@@ -14,7 +14,7 @@ import java.util.List;
  * A part of a commit: one event, or all events of one removal of many entries. Those are created only when they are read, and
  * until then take no memory of their own.
  */
-sealed interface Change {
+sealed interface CommitPart {
     /** Approximate memory of an event without its entries, in bytes. */
     int EVENT_BYTES = 200;
 
@@ -33,7 +33,7 @@ sealed interface Change {
     PersistentMap<Key, Entry> undo(Namespace namespace, PersistentMap<Key, Entry> after);
 
     /** A single event. */
-    record Single(ChangeEvent event) implements Change {
+    record Single(ChangeEvent event) implements CommitPart {
         @Override
         public Iterator<ChangeEvent> events() {
             return List.of(event).iterator();
@@ -102,7 +102,7 @@ sealed interface Change {
     /** The removal of many entries of one namespace: of a range, a tag, a lease or the whole namespace. */
     record ManyRemoved(
             Namespace namespace, PersistentMap<Key, Entry> removed, long entryBytes, long revision, Removal removal)
-            implements Change {
+            implements CommitPart {
         @Override
         public Iterator<ChangeEvent> events() {
             return eventsOf(removed);

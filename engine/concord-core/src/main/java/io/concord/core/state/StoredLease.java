@@ -9,9 +9,9 @@ import io.concord.core.model.Author;
  * @param deadlineMillis when the lease expires, in the cluster's time
  * @param owner the author who requested the lease
  */
-public record Lease(long id, long ttlMillis, long deadlineMillis, Author owner) {
+public record StoredLease(long id, long ttlMillis, long deadlineMillis, Author owner) {
 
-    Lease keptAliveUntil(long laterMillis) {
-        return new Lease(id, ttlMillis, laterMillis, owner);
+    StoredLease keptAliveUntil(long laterMillis) {
+        return new StoredLease(id, ttlMillis, laterMillis, owner);
     }
 }

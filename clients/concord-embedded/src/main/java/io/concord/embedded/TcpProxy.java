@@ -18,8 +18,8 @@ import java.util.function.IntSupplier;
  * A port that passes its connections on to the node. It stays the same when the node restarts, and it is where the network of one
  * client fails.
  */
-final class Relay implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(Relay.class.getName());
+final class TcpProxy implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(TcpProxy.class.getName());
     private static final int BACKLOG = 1_000;
     private static final int BUFFER_BYTES = 16 << 10;
 
@@ -39,13 +39,13 @@ final class Relay implements AutoCloseable {
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private volatile State state = State.OPEN;
 
-    /** The socket that has the port. While the relay is cut, it does not listen, but keeps others from taking the port. */
+    /** The socket that has the port. While the proxy is cut, it does not listen, but keeps others from taking the port. */
     private Closeable holder;
 
     private Thread acceptor;
 
     /** @param wanted has the port 0 for a free one */
-    Relay(InetSocketAddress wanted, IntSupplier nodePort) {
+    TcpProxy(InetSocketAddress wanted, IntSupplier nodePort) {
         this.nodePort = nodePort;
         var listener = listener(wanted);
         this.address = new InetSocketAddress(wanted.getAddress(), listener.getLocalPort());
@@ -90,13 +90,13 @@ final class Relay implements AutoCloseable {
 
     /** Closes all connections. Nothing that the node sends from now on arrives on them. */
     void dropConnections() {
-        sockets.forEach(Relay::close);
+        sockets.forEach(TcpProxy::close);
     }
 
     @Override
     public void close() {
         setState(State.CLOSED);
-        List.copyOf(threads).forEach(Relay::join);
+        List.copyOf(threads).forEach(TcpProxy::join);
     }
 
     private static ServerSocket listener(InetSocketAddress at) {
@@ -185,7 +185,7 @@ final class Relay implements AutoCloseable {
         };
         var thread = new Thread(null, counted, "concord-embedded-relay", 0, false);
         thread.setDaemon(true);
-        thread.setContextClassLoader(Relay.class.getClassLoader());
+        thread.setContextClassLoader(TcpProxy.class.getClassLoader());
         threads.add(thread);
         thread.start();
         return thread;
