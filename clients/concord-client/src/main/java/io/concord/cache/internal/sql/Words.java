@@ -49,7 +49,7 @@ public final class Words {
     /** The first word of each statement. */
     final List<String> verbs = new ArrayList<>();
 
-    /** @param qualifier the schema or alias before it; empty for none */
+    /** A name with the schema or alias before it. The qualifier is empty if there is none. */
     public record Name(String qualifier, String text) {}
 
     public enum Trait {
