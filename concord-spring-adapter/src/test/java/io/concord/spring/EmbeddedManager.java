@@ -25,7 +25,7 @@ final class EmbeddedManager implements AutoCloseable {
         provider = new WrappingProvider(between);
         var properties = new Properties();
         properties.putAll(settings);
-        properties.setProperty("concord.client.timeout-millis", "30000");
+        properties.putIfAbsent("concord.client.timeout-millis", "30000");
         properties.setProperty(
                 "concord.client.serial-filter", "io.concord.spring.shop.*;kotlin.collections.IndexedValue");
         manager = provider.getCacheManager(null, null, properties);

@@ -11,6 +11,7 @@ import io.concord.jcache.api.Values;
 import io.concord.transport.StoreConnection;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -94,8 +95,8 @@ class TransactionStepTest {
             this.local = local;
         }
 
-        void start() {
-            var client = new EmbeddedManager(this::watched);
+        void start(Map<String, String> clientSettings) {
+            var client = new EmbeddedManager(this::watched, clientSettings);
             open.push(client);
             open.push(context);
             var settings = CacheSettings.DEFAULTS.withOnUnavailable(Fallback.FAIL);
@@ -153,8 +154,8 @@ class TransactionStepTest {
 
     @BeforeEach
     void start() {
-        one.start();
-        other.start();
+        one.start(Map.of());
+        other.start(Map.of());
         one.shop().price(-1, () -> 0);
         other.shop().price(-1, () -> 0);
     }
@@ -364,11 +365,14 @@ class TransactionStepTest {
 
     @Test
     void an_outage_rolls_the_transaction_back() {
+        var impatient = new Instance(one.local);
+        impatient.start(Map.of("concord.client.timeout-millis", "5000"));
+        impatient.shop().price(-1, () -> 0);
         var status = new AtomicInteger(-1);
-        one.isCutOff.set(true);
+        impatient.isCutOff.set(true);
 
-        assertThatThrownBy(() -> one.inTransaction(() -> {
-                    one.shop().evict(1);
+        assertThatThrownBy(() -> impatient.inTransaction(() -> {
+                    impatient.shop().evict(1);
                     TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                         @Override
                         public void afterCompletion(int ended) {
@@ -377,7 +381,7 @@ class TransactionStepTest {
                     });
                 }))
                 .isInstanceOf(UnavailableException.class);
-        one.isCutOff.set(false);
+        impatient.isCutOff.set(false);
 
         assertThat(status).hasValue(TransactionSynchronization.STATUS_ROLLED_BACK);
     }
