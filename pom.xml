@@ -170,6 +170,7 @@
     <tests.included.boot-3>${tests.included}</tests.included.boot-3>
     <tests.excluded.boot-3>long | boot-4</tests.excluded.boot-3>
     <boot-3.skip>true</boot-3.skip>
+    <hibernate-6.skip>true</hibernate-6.skip>
     <!-- The host of the HTTP contract: embedded, liberty or both. -->
     <host>embedded</host>
     <archive.skip>true</archive.skip>
@@ -651,17 +652,6 @@
               </path>
             </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <!-- FutureReturnValueIgnored is off, because it does not recognise that chains of futures end in a handler. -->
-                <compilerArgs combine.children="append">
-                  <arg>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.ws.rs.core.Context</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -1033,7 +1023,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- The second step of CI: Open Liberty, Spring Boot 3, the browser, outside projects, formatting, Javadoc and the archive. -->
+    <!-- Open Liberty, Spring Boot 3, the browser, outside projects, Error Prone, NullAway, formatting, Javadoc and the archive. -->
     <profile>
       <id>wide</id>
       <properties>
@@ -1042,6 +1032,7 @@
         <!-- All tests. An empty value would fall back to tests.included. -->
         <tests.included.boot-3>any() | none()</tests.included.boot-3>
         <boot-3.skip>false</boot-3.skip>
+        <hibernate-6.skip>${skipITs}</hibernate-6.skip>
         <host>liberty</host>
         <formatting.phase>verify</formatting.phase>
         <archive.skip>false</archive.skip>
@@ -1057,7 +1048,7 @@
             <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
-                <id>unchecked-tests</id>
+                <id>without-error-prone</id>
                 <phase>initialize</phase>
                 <goals>
                   <goal>clean</goal>
@@ -1066,9 +1057,9 @@
                   <excludeDefaultDirectories>true</excludeDefaultDirectories>
                   <filesets>
                     <fileset>
-                      <directory>${project.build.directory}/maven-status/maven-compiler-plugin/testCompile</directory>
+                      <directory>${project.build.directory}/maven-status/maven-compiler-plugin</directory>
                       <includes>
-                        <include>*/inputFiles.lst</include>
+                        <include>**/inputFiles.lst</include>
                       </includes>
                     </fileset>
                   </filesets>
@@ -1082,6 +1073,15 @@
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <!-- FutureReturnValueIgnored is off, because it does not recognise that chains of futures end in a handler. -->
+                    <compilerArgs combine.children="append">
+                      <arg>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.ws.rs.core.Context</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
                 <execution>
                   <id>default-testCompile</id>
                   <configuration>

@@ -13,6 +13,11 @@
   <name>Concord server</name>
   <description>One node of the cluster, as a web application for Open Liberty.</description>
 
+  <properties>
+    <!-- Several processes, because the clusters in these tests mostly wait. -->
+    <forkCount>4</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.concord</groupId>
@@ -130,11 +135,9 @@
       </resource>
     </resources>
     <plugins>
-      <!-- Several processes, because the clusters in these tests mostly wait. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>4</forkCount>
           <systemPropertyVariables>
             <!-- Key derivation would take most of the time. The key stores of tests need no protection. -->
             <keystore.pkcs12.certPbeIterationCount>10</keystore.pkcs12.certPbeIterationCount>

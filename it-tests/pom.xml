@@ -421,58 +421,46 @@
         </configuration>
         <executions>
           <execution>
+            <id>default</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
           </execution>
+          <!-- Runs the tests that depend most on Hibernate's internals again, on its oldest supported line. -->
+          <execution>
+            <id>hibernate-6</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <skipITs>${hibernate-6.skip}</skipITs>
+              <reportNameSuffix>hibernate-6</reportNameSuffix>
+              <groups>any() | none()</groups>
+              <includes>
+                <include>MappingComparisonIT</include>
+                <include>HiddenChangesIT</include>
+                <include>MissingTargetIT</include>
+              </includes>
+              <classpathDependencyExcludes>
+                <exclude>org.hibernate*</exclude>
+                <exclude>jakarta.persistence</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.hibernate.orm</groupId>
+                  <artifactId>hibernate-jcache</artifactId>
+                  <version>${hibernate-6.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+              <systemPropertyVariables>
+                <hibernate.expected>${hibernate-6.version}</hibernate.expected>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>wide</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <!-- Runs the tests that depend most on Hibernate's internals again, on its oldest supported line. -->
-              <execution>
-                <id>hibernate-6</id>
-                <goals>
-                  <goal>integration-test</goal>
-                </goals>
-                <configuration>
-                  <reportNameSuffix>hibernate-6</reportNameSuffix>
-                  <groups>any() | none()</groups>
-                  <includes>
-                    <include>MappingComparisonIT</include>
-                    <include>HiddenChangesIT</include>
-                    <include>MissingTargetIT</include>
-                  </includes>
-                  <classpathDependencyExcludes>
-                    <exclude>org.hibernate*</exclude>
-                    <exclude>jakarta.persistence</exclude>
-                  </classpathDependencyExcludes>
-                  <additionalClasspathDependencies>
-                    <dependency>
-                      <groupId>org.hibernate.orm</groupId>
-                      <artifactId>hibernate-jcache</artifactId>
-                      <version>${hibernate-6.version}</version>
-                    </dependency>
-                  </additionalClasspathDependencies>
-                  <systemPropertyVariables>
-                    <hibernate.expected>${hibernate-6.version}</hibernate.expected>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

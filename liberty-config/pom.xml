@@ -13,6 +13,10 @@
   <name>Concord on Open Liberty</name>
   <description>Server definition, JVM options and list of settings. Installs Open Liberty.</description>
 
+  <properties>
+    <prepare-start.skip>${exec.skip}</prepare-start.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.concord</groupId>
@@ -206,6 +210,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${prepare-start.skip}</skip>
               <executable>${project.basedir}/prepare-start</executable>
             </configuration>
           </execution>
@@ -224,7 +229,7 @@
         </os>
       </activation>
       <properties>
-        <exec.skip>true</exec.skip>
+        <prepare-start.skip>true</prepare-start.skip>
       </properties>
     </profile>
   </profiles>

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link UserSuite} in a JVM whose environment variables name a cluster. That cluster is a socket that never answers. */
+@Tag("wide")
 class ClusterVariablesTest {
     @AutoClose
     private final ServerSocketChannel cluster = ServerSocketChannel.open();

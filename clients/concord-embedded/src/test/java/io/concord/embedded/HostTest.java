@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The store does not disturb the JVM that it runs in. Each test starts one that has only this module and the client. */
+@Tag("wide")
 class HostTest {
     @TempDir
     private Path directory = Path.of("");

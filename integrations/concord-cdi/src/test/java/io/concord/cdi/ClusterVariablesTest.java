@@ -12,12 +12,14 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.runner.JUnitCore;
 
 /** Runs a user's test in a JVM whose environment variables name a cluster. That cluster is a socket that never answers. */
+@Tag("wide")
 class ClusterVariablesTest {
     private static final String ADDRESS = "concord:mem:shop";
 

@@ -15,6 +15,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 
 /** Runs a user's tests in a JVM whose environment variables name a cluster. That cluster is a socket that never answers. */
+@Tag("wide")
 class ClusterVariablesTest {
     private static final String ADDRESS = "concord:mem:shop";
     private static final String GREETING = "config/shop/greeting";

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
  * file for a name with an underscore.
  */
 @ConcordTest
+@Tag("wide")
 class WithoutWebServerTest {
     private static final String LEAST =
             "(test-)?classes|concord-(client|core|spring).*|(commons-logging|cache-api|micrometer-(observation|commons)"
