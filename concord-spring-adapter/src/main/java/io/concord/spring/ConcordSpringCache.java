@@ -127,9 +127,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         }
         Object found = null;
         try {
-            found = call == null
-                    ? methods.in(null).get(key)
-                    : call.read(methods, key);
+            found = call == null ? methods.in(null).get(key) : call.read(methods, key);
             return found;
         } finally {
             // An error handler may turn a failure into a miss.

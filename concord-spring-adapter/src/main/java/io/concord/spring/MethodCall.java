@@ -1,12 +1,12 @@
 package io.concord.spring;
 
-import java.util.Objects;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -27,7 +27,7 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
  */
 class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call {
     /** An array of one saves a hit two lookups. Its type is the JDK's, so that a pooled thread keeps no class of the application. */
-private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
+    private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
 
     final CachedMethod.Source source;
     private final MethodInvocation invocation;
@@ -46,7 +46,7 @@ private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withI
     private volatile @Nullable HitCheck check;
 
     /** Concord's caches among those of the method's operations; null for none. */
- private @Nullable List<MethodCache> caches;
+    private @Nullable List<MethodCache> caches;
 
     /** Whether Spring's caches came from Concord's manager during this call. */
     private boolean hasAskedManager;
@@ -65,7 +65,8 @@ private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withI
 
     /** Makes a call current, and returns the one before. */
     private static @Nullable MethodCall enter(@Nullable MethodCall call) {
-        var before = current(); CURRENT.get()[0] = call;
+        var before = current();
+        CURRENT.get()[0] = call;
         return before;
     }
 
@@ -97,7 +98,10 @@ private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withI
     }
 
     /** Runs Spring's interceptor. */
-    @Nullable Object intercept(MethodInterceptor interceptor) throws Throwable { var current = CURRENT.get(); var before = current[0]; current[0] = this;
+    @Nullable Object intercept(MethodInterceptor interceptor) throws Throwable {
+        var current = CURRENT.get();
+        var before = current[0];
+        current[0] = this;
         try {
             var result = interceptor.invoke(this);
             if (check != null) {
@@ -161,7 +165,9 @@ private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withI
         var before = enter(null);
         try {
             return changesAfterBody()
-                    ? new PlannedEvictions(this, method(), Objects.requireNonNullElse(caches, List.of()), this::ownChanges).during(body)
+                    ? new PlannedEvictions(
+                                    this, method(), Objects.requireNonNullElse(caches, List.of()), this::ownChanges)
+                            .during(body)
                     : body.run();
         } finally {
             enter(before);
@@ -294,11 +300,13 @@ private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withI
     }
 
     /** Reads a cache for Spring. Returns null for a miss, and for a hit that the method must verify. */
-final @Nullable Object read(MethodCache cache, Object key) {
- return check == null && cache.verifier == null ? cache.results.in(this).get(key) : verifying(cache, key).apply(cache.in(this).get(key));
-}
+    final @Nullable Object read(MethodCache cache, Object key) {
+        return check == null && cache.verifier == null
+                ? cache.results.in(this).get(key)
+                : verifying(cache, key).apply(cache.in(this).get(key));
+    }
 
-/** Call it before a read. The result gets the stored value, and returns null instead if the method must verify it. */
+    /** Call it before a read. The result gets the stored value, and returns null instead if the method must verify it. */
     final UnaryOperator<@Nullable Object> verifying(MethodCache cache, Object key) {
         if (check != null) {
             return ofFurtherCache -> null;

@@ -46,33 +46,37 @@ final class LocalMap {
     private long maxAgeNanos = NEVER_NANOS;
 
     /** The fields that most hits read. The JVM puts those of a superclass first, so they share one line of the processor's cache. */
-private abstract static class HitFields extends EvictionOrder.Item {
- final Object value;
+    private abstract static class HitFields extends EvictionOrder.Item {
+        final Object value;
 
- /** The end of the time to live. */
- volatile long endNanos;
+        /** The end of the time to live. */
+        volatile long endNanos;
 
- /** Hides the entry even if another thread changed its key during the put, so that the hash map cannot find it. */
- volatile boolean removed;
+        /** Hides the entry even if another thread changed its key during the put, so that the hash map cannot find it. */
+        volatile boolean removed;
 
- /** Whether a put has spared this entry since its digest was last tested. */
- volatile boolean isSpared;
+        /** Whether a put has spared this entry since its digest was last tested. */
+        volatile boolean isSpared;
 
- final boolean canIdle;
+        final boolean canIdle;
 
- HitFields(int hash, Object value, boolean canIdle) { super(hash); this.value = value; this.canIdle = canIdle; }
-}
+        HitFields(int hash, Object value, boolean canIdle) {
+            super(hash);
+            this.value = value;
+            this.canIdle = canIdle;
+        }
+    }
 
-/** A value. It can be stored once. */
-static final class Entry extends HitFields {
+    /** A value. It can be stored once. */
+    static final class Entry extends HitFields {
         private final int hash;
-        
+
         private final @Nullable Key name;
         private final int[] fingerprints;
         private final long stamp;
         private final long storedNanos;
         private final long idleNanos;
-        
+
         private volatile long usedNanos;
 
         private Object key;
@@ -85,7 +89,6 @@ static final class Entry extends HitFields {
         /** Tests whether the value has a digest now; null if the value cannot be compared. */
         private @Nullable LongPredicate matches;
 
-        
         /** The expiry when the entry was last sorted. Reads may have postponed it since. */
         private long dueNanos;
 
@@ -163,9 +166,12 @@ static final class Entry extends HitFields {
 
         private long leftNanos(long nowNanos) {
             long left = endNanos - nowNanos;
-return canIdle ? Math.min(left, usedNanos - nowNanos + idleNanos) : left; }
+            return canIdle ? Math.min(left, usedNanos - nowNanos + idleNanos) : left;
+        }
 
-private long ttlNanos() { return endNanos - storedNanos; }
+        private long ttlNanos() {
+            return endNanos - storedNanos;
+        }
 
         private boolean isLive(long nowNanos) {
             return !removed && leftNanos(nowNanos) > 0;
