@@ -45,7 +45,7 @@ public final class CacheEngine {
         this.evictionRetries = evictionRetries;
     }
 
-    /** @param background runs its steps on the threads of the manager */
+    /** Returns the entrance for one adapter. The steps of {@code background} must run on the threads of the manager. */
     public CachedResults results(ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies) {
         var cluster = new ClusterEntries(
                 cache, background, policy.keyPrefix(), localCaches.stamps(), settings.keepsEntries());

@@ -28,7 +28,7 @@ public final class LocalValues implements ValueStore {
     private final OwnWrites writes;
     private final Supplier<Optional<ValueStore>> replacement;
 
-    /** @param replacement gives the store in which a call continues if it learns that the cluster is too old for local values */
+    /** A call continues in the {@code replacement} if it learns that the cluster is too old for local values. */
     public LocalValues(LocalEntries entries, OwnWrites writes, Supplier<Optional<ValueStore>> replacement) {
         this.entries = entries;
         this.cache = entries.cache;

@@ -56,7 +56,7 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
         return encoded(name, key, value, tags, null);
     }
 
-    /** @param resultType the type of a cached method's result, which must come back equal; null for a plain entry */
+    /** Encodes a value. The result of a cached method has a {@code resultType}, and must come back equal. */
     public Content encoded(Key name, K key, V value, Tags tags, @Nullable Type resultType) {
         wiring.arguments().value(value);
         var store = wiring.store();

@@ -19,7 +19,7 @@ public interface ValueStore {
      */
     @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent);
 
-    /** @throws io.concord.jcache.api.UnsupportedKeyException if the key cannot have a value here */
+    /** Throws an {@link io.concord.jcache.api.UnsupportedKeyException} if the key cannot have a value here. */
     EntrySlot slot(Object key, Caller caller, CallContext call);
 
     default EntrySlot slotToRead(Object key, Caller caller, CallContext call) {
