@@ -99,7 +99,7 @@ record Writes(
         }
         cache.watchDirectPut(delayed);
         // Without a proxy, the puts of annotations come here, too. A rollback must still remove them.
-        boolean isOfAdvice = cache.results.keepsEntries() && UnwrappedAdvice.isCalledByAdvice();
+        boolean isOfAdvice = cache.results.keepsEntries() && UnwrappedAdvice.isPutOfAdvice();
         boolean actsAtOnce = cache.results.keepsEntries() && !isOfAdvice;
         var since = missStamp.isEmpty() && !actsAtOnce ? stampInTransaction() : OptionalLong.empty();
         return (plain, key, value) -> {

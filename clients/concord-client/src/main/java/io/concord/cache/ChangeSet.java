@@ -40,8 +40,8 @@ public final class ChangeSet implements CacheTransaction.Changes {
     /** The shared entries that the transaction has filled, perhaps with uncommitted data. */
     private final Set<Target> filled = new HashSet<>();
 
-    /** Like {@link #filled}, for values that only this instance has. */
-    private final Set<Target> filledLocally = new HashSet<>();
+    /** Like {@link #filled}, for values that only this instance has. A value follows those that it was built from. */
+    private final Set<Target> filledLocally = new LinkedHashSet<>();
 
     private final Map<Loaded, Load> privateLoads = new HashMap<>();
     private final Set<ResultState> privatelyChanged = new HashSet<>();
@@ -316,8 +316,7 @@ public final class ChangeSet implements CacheTransaction.Changes {
     }
 
     @Override
-    public CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer) {
-        List<CacheChange> due;
+    public CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer) { if (outcome != Outcome.COMMITTED) { localFills().forEach(target -> target.cache().dropLocally(target.scope())); } List<CacheChange> due;
         synchronized (this) {
             if (outcome != Outcome.COMMITTED) {
                 undo(outcome);
@@ -338,16 +337,23 @@ public final class ChangeSet implements CacheTransaction.Changes {
         return sent;
     }
 
-    /** Removes the values that can hold uncommitted data. */
+    private synchronized List<Target> localFills() { return List.copyOf(filledLocally); }
+
+/** A put that has acted at once is repeated only to outlast a clear. */
+private boolean isNeedlessAfterRollback(CacheChange change) {
+ return change.afterRollback == AfterRollback.SKIP || (change.afterRollback == AfterRollback.STORE_AFTER_CLEAR && !changes.containsKey(new Target(change.cache, Scope.ALL)));
+}
+
+/** Prepares the last batch, so that it removes the values that can hold uncommitted data. */
     private void undo(Outcome outcome) {
         for (var change : List.copyOf(changes.values())) {
-            if (change.afterRollback == AfterRollback.SKIP && outcome == Outcome.ROLLED_BACK) {
+            if (outcome == Outcome.ROLLED_BACK && isNeedlessAfterRollback(change)) {
                 remove(new Target(change.cache, change.scope));
-            } else if (change.afterRollback != AfterRollback.STORE) {
+            } else if (change.afterRollback == AfterRollback.EVICT || change.afterRollback == AfterRollback.SKIP) {
                 change.discardValue(outcome == Outcome.ROLLED_BACK);
             }
         }
-        filledLocally.forEach(target -> target.cache().dropLocally(target.scope()));
+        
         filledLocally.stream().filter(target -> !target.cache().store.isLocal()).forEach(filled::add);
         filled.forEach(
                 target -> changes.putIfAbsent(target, CacheChange.evicting(target.cache(), target.scope(), null)));

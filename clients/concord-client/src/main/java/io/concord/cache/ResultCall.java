@@ -121,7 +121,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         });
     }
 
-    /** A rollback on another thread invalidates no local load that is under way. */
+    /** A rollback on another thread may have come before this value was stored. */
     private FillResult droppedIfFailed(@Nullable CacheTransaction transaction, EntrySlot slot, FillResult filled) {
         if (filled.stored() && hasFailed(transaction)) {
             cache.store.dropLocally(slot.scope());
@@ -223,9 +223,9 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
             var again = CacheChange.putting(cache, slot.scope(), slot.hold(value, tags), Put.ANY_TIME);
             again.isSent = true;
             again.isPrivate = transaction.defers();
-            again.afterRollback = AfterRollback.STORE;
+            again.afterRollback = AfterRollback.STORE_AFTER_CLEAR;
             record(transaction, again);
-        } else if (cache.store.isLocal()) {
+        } else if (cache.store.isLocal()) { plan(slot.scope(), false);
             transaction.atEnd(
                     List.of(cache, slot.identity()),
                     outcome -> outcome == Outcome.ROLLED_BACK
@@ -329,7 +329,8 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         change.isPrivate = isFound && transaction != null && transaction.defers();
         if (transaction != null && change.isPrivate && cache.store.allowsDelay() && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
-            skipAfterRollback(change, change.value != null);
+            // A local put can have the cached object itself, which the transaction has changed.
+skipAfterRollback(change, change.value != null && !cache.store.isLocal());
             record(transaction, change);
         } else {
             skipAfterRollback(change, change.value == null);

@@ -121,7 +121,7 @@ final class Attempts {
     /** Answers can overtake each other. Only the opening of a cache lowers the stamp: a new cluster of an earlier release names no id. */
     private void learnStamp(BatchResponse response, Generation generation) {
         long raw = response.stamp();
-        // PollResponse prove that all members know stamps, as an opening does.
+        // A poll response proves that all members know stamps, as an opening does.
         if (raw == 0
                 && response.replies().size() == 1
                 && response.replies().get(0).outcome() instanceof BatchOutcome.PollResponse news) {

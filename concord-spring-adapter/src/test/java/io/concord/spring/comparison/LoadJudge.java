@@ -19,18 +19,20 @@ final class LoadJudge implements AutoCloseable {
     private final IdealCaches idealCaches = new IdealCaches(INSTANCES);
     private final Application ideal;
     private final Application concord;
-    private final List<LocalState> caches;
+    
+/** A further instance, which only receives evictions. */
+private final ConcordCacheManager observer = recommended();
 
-    /** @param hasEvicted whether an eviction or a put has reached any instance of Concord */
+private final List<LocalState> observed = opened(observer);
+
+    /** @param hasEvicted whether an eviction or a put has left an instance of Concord */
     record Verdict(int loads, int idealLoads, boolean hasEvicted, List<String> results, List<String> idealResults) {}
 
     LoadJudge(Class<?> bean) {
         var managers = Stream.generate(LoadJudge::recommended).limit(INSTANCES).toList();
         ideal = new Application(bean, idealCaches.managers());
         concord = new Application(bean, managers);
-        caches = managers.stream()
-                .flatMap(manager -> Stream.of(opened(manager, "prices"), opened(manager, "pages")))
-                .toList();
+        managers.forEach(LoadJudge::opened);
     }
 
     private static ConcordCacheManager recommended() {
@@ -47,7 +49,9 @@ final class LoadJudge implements AutoCloseable {
                 .build();
     }
 
-    private static LocalState opened(ConcordCacheManager manager, String name) {
+    private static List<LocalState> opened(ConcordCacheManager manager) { return List.of(opened(manager, "prices"), opened(manager, "pages")); }
+
+private static LocalState opened(ConcordCacheManager manager, String name) {
         ResultPolicy onlyLooks = failure -> {};
         var results = Objects.requireNonNull(manager.getConcordCache(name))
                 .getNativeCache()
@@ -71,12 +75,14 @@ final class LoadJudge implements AutoCloseable {
     }
 
     private List<Long> versions() {
-        return caches.stream().map(LocalState::version).toList();
+        // Without a use, the observer would unsubscribe.
+observed.forEach(LocalState::isCurrent);
+return observed.stream().map(LocalState::version).toList();
     }
 
     @Override
     public void close() {
-        concord.close();
+        concord.close(); observer.destroy();
         ideal.close();
     }
 }

@@ -42,7 +42,7 @@ public final class LocalValues implements ValueStore {
         return new LocalView(entries, writes);
     }
 
-    /** Takes no lock, and allocates nothing. */
+    
     @Override
     public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
         long now = connection.nanoTime();

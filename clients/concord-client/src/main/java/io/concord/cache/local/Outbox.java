@@ -242,8 +242,8 @@ final class Outbox {
     // Justification: two requests can be equal, but each has its own answer.
     @SuppressWarnings("ReferenceEquality")
     private void ended(Request request, @Nullable Outcome outcome, @Nullable Throwable failure) {
-        boolean isConfirmed = outcome instanceof BatchOutcome.PollResponse news
-                && news.position().term() == request.term();
+        boolean isConfirmed = outcome instanceof BatchOutcome.PollResponse response
+                && response.position().term() == request.term();
         boolean isRefused =
                 outcome instanceof BatchOutcome.Failed failed && failed.effect() == ErrorCode.Effect.REFUSED;
         synchronized (this) {

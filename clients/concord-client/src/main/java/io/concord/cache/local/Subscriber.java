@@ -144,8 +144,8 @@ final class Subscriber {
     /** Sends a request with the connection's retries. Completes with {@link Proof#NONE} if the answer lacks invalidations. */
     CompletionStage<Proof> read(SubscriberState asking, Sent sent) {
         return connection.read(asking.encoded(sent)).thenApply(reply -> {
-            var proof = reply.outcome() instanceof BatchOutcome.PollResponse news
-                    ? new Proof(news.position().term(), news.recovery() == 0)
+            var proof = reply.outcome() instanceof BatchOutcome.PollResponse response
+                    ? new Proof(response.position().term(), response.recovery() == 0)
                     : new Proof(0, true);
             return answered(asking, sent, reply.outcome()) ? proof : Proof.NONE;
         });

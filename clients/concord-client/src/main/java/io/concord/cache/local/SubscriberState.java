@@ -66,7 +66,7 @@ final class SubscriberState {
     private int idleRenewals;
 
     /** Counts the answers with invalidations, and those of them whose confirmation has reached the cluster in time. */
-    private long news;
+    private long appliedChanges;
 
     private long confirmedChanges;
 
@@ -76,7 +76,7 @@ final class SubscriberState {
      * @param lease that of the subscriber; null if the request is only for the named caches
      * @param caches those that the request names
      */
-    record Sent(Listen listen, @Nullable SubscriberLease lease, List<LocalCache> caches, long atNanos, long news) {}
+    record Sent(Listen listen, @Nullable SubscriberLease lease, List<LocalCache> caches, long atNanos, long appliedChanges) {}
 
     SubscriberState(
             String client, boolean hasNotices, PollReader reader, Set<SubscriberSafeguard> safeguards, long nowNanos) {
@@ -212,7 +212,7 @@ final class SubscriberState {
     Sent ofAll(SubscriberLease shared, boolean renews, long nowNanos) {
         var named = hasNotices ? List.<LocalCache>of() : List.copyOf(joined);
         var listen = new Listen(id, client, shared.position, namespaces(named), renews, delivered);
-        return new Sent(listen, shared, named, nowNanos, news);
+        return new Sent(listen, shared, named, nowNanos, appliedChanges);
     }
 
     /** Returns the request for some caches, which confirms nothing. */
@@ -222,7 +222,7 @@ final class SubscriberState {
                 .reduce(Position::min)
                 .orElse(new Position(Long.MAX_VALUE, 0, 0));
         var listen = new Listen(Subscribe.JOIN, client, seen, namespaces(caches), renews, delivered);
-        return new Sent(listen, null, caches, nowNanos, news);
+        return new Sent(listen, null, caches, nowNanos, appliedChanges);
     }
 
     /** Returns the request that tells a writer the invalidations of the caches that it changes. */
@@ -278,11 +278,11 @@ final class SubscriberState {
                 && (hasNotices || sent.caches().size() == joined.size());
         boolean isCurrent = answer != null && answer.position().term() >= reader.term();
         boolean isComplete = answer != null && isCurrent && (shared == null || (isOwn && answer.active()));
-        long changesBefore = news;
+        long changesBefore = appliedChanges;
         if (answer != null && isCurrent) {
             apply(sent, answer, isComplete, nowNanos);
         }
-        schedule(sent, outcome == null, isComplete, news > changesBefore, nowNanos);
+        schedule(sent, outcome == null, isComplete, appliedChanges > changesBefore, nowNanos);
         if (isOwn && sent.listen().renews() && outcome != null && (answer == null || (isCurrent && !isComplete))) {
             dismissed(nowNanos);
         }
@@ -296,7 +296,7 @@ final class SubscriberState {
                 answer,
                 cache -> isComplete && (shared == null ? named.contains(cache) : cache.lease == shared),
                 isComplete && (shared != null || lease == null));
-        news += hasChanges && shared != null ? 1 : 0;
+        appliedChanges += hasChanges && shared != null ? 1 : 0;
         if (shared == null) {
             for (var cache : sent.caches()) {
                 reader.applyIfClosed(cache, answer);
@@ -304,7 +304,7 @@ final class SubscriberState {
             }
         } else if (isComplete) {
             shared.position = shared.position.max(answer.position());
-            confirmedChanges = Math.max(confirmedChanges, sent.news());
+            confirmedChanges = Math.max(confirmedChanges, sent.appliedChanges());
         }
         advance();
         if (shared != null && isComplete && answer.recovery() == 0 && reader.recovery() == 0) {
@@ -369,10 +369,10 @@ final class SubscriberState {
     /** Without an unconfirmed invalidation, no writer has waited for this client. */
     private void dismissed(long nowNanos) {
         leave();
-        if (news > confirmedChanges && backoff.isLate(LEASE_NANOS, nowNanos)) {
+        if (appliedChanges > confirmedChanges && backoff.isLate(LEASE_NANOS, nowNanos)) {
             pauseEndNanos = backoff.pause(nowNanos);
         }
-        confirmedChanges = news;
+        confirmedChanges = appliedChanges;
     }
 
     /** Returns the time until the next request is due, or {@link #NEVER}. */
