@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.lang.reflect.Method;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -20,8 +21,17 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Takes the place of Spring's cache interceptor in the application's proxies, and runs it within a {@link MethodCall}. */
 final class CacheAdvice implements MethodInterceptor {
+    private static final int SYNCHRONOUS_MAX = 1_024;
+
     private final SingletonSupplier<CachedMethod.Source> methods;
     private final CallerContext context;
+
+    /** The methods that are known to be synchronous, by their identity hash. A lost or replaced element only repeats the test. */
+    private final @Nullable Method[] synchronous = new Method[SYNCHRONOUS_MAX];
+
+    // Copies from the supplier, which a hit reaches sooner.
+    private volatile CachedMethod.@Nullable Source knownSource;
+    private volatile @Nullable MethodInterceptor knownInterceptor;
 
     private CacheAdvice(Supplier<Object> spring, @Nullable BeanFactory beans) {
         this.methods = SingletonSupplier.of(
@@ -31,10 +41,17 @@ final class CacheAdvice implements MethodInterceptor {
 
     @Override
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-        var source = methods.obtain();
+        var source = knownSource;
+        var interceptor = knownInterceptor;
+        if (source == null || interceptor == null) {
+            source = methods.obtain();
+            interceptor = (MethodInterceptor) source.aspect();
+            knownSource = source;
+            knownInterceptor = interceptor;
+        }
         var call = callOf(invocation, source);
         try {
-            return call.intercept((MethodInterceptor) source.aspect());
+            return call.intercept(interceptor);
         } catch (Exception e) {
             var check = call.check();
             var hit = check == null ? null : check.failed(call.name(), e);
@@ -50,7 +67,7 @@ final class CacheAdvice implements MethodInterceptor {
     }
 
     private MethodCall callOf(MethodInvocation invocation, CachedMethod.Source source) {
-        if (!source.isAsynchronous(invocation.getMethod())) {
+        if (isSynchronous(invocation.getMethod(), source)) {
             return new MethodCall(invocation, source);
         }
         if (!CachedMethod.HAS_REACTOR) {
@@ -59,6 +76,19 @@ final class CacheAdvice implements MethodInterceptor {
         return KotlinDetector.isSuspendingFunction(invocation.getMethod())
                 ? new SuspendingCall(invocation, source, context)
                 : new ReactiveCall(invocation, source, context);
+    }
+
+    // Justification: a proxy passes the same object in each call, and equals would cost more than the test.
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isSynchronous(Method method, CachedMethod.Source source) {
+        int index = System.identityHashCode(method) & (SYNCHRONOUS_MAX - 1);
+        if (synchronous[index] != method) {
+            if (source.isAsynchronous(method)) {
+                return false;
+            }
+            synchronous[index] = method;
+        }
+        return true;
     }
 
     /** Surrounds the cache interceptors of a context whose beans exist already. */

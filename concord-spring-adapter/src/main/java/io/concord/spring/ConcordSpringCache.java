@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.LocalHits;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.spi.Failures;
@@ -38,6 +39,11 @@ import org.springframework.util.ClassUtils;
 public class ConcordSpringCache extends AbstractValueAdaptingCache {
     final MethodCache methods;
     final Writes writes;
+    private final String name;
+
+    /** Null unless the values are local, and a hit is neither verified nor checked against the database. */
+    private final @Nullable LocalHits hits;
+
     private final Retrievals retrievals;
     private final UnwrappedAdvice unwrapped = new UnwrappedAdvice();
 
@@ -53,6 +59,10 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     ConcordSpringCache(MethodCache methods, Executor continuations) {
         super(methods.settings.allowNullValues());
         this.methods = methods;
+        this.name = methods.entries.getName();
+        this.hits = methods.verifier == null && methods.results instanceof LocalHits.Source source
+                ? source.localHits()
+                : null;
         this.writes = new Writes(methods, new DirectMisses(), this::storable, continuations);
         this.retrievals = new Retrievals(methods, continuations);
     }
@@ -69,7 +79,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     public final String getName() {
         MethodCall.named(methods);
-        return methods.entries.getName();
+        return name;
     }
 
     /** Returns the JCache cache, which offers all features of Concord. */
@@ -115,6 +125,12 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     protected @Nullable Object lookup(Object key) {
         var call = MethodCall.current();
+        boolean isPlain = call == null ? FollowedLoads.current() == null : call.check() == null;
+        var hit = isPlain && hits != null ? hits.find(key) : null;
+        return hit != null ? hit : read(call, key);
+    }
+
+    private @Nullable Object read(@Nullable MethodCall call, Object key) {
         if (call instanceof HitReplay replay) {
             return replay.stored;
         }
@@ -127,7 +143,9 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         }
         Object found = null;
         try {
-            found = call == null ? methods.in(null).get(key) : call.read(methods, key);
+            found = call == null
+                    ? methods.in(null).get(key)
+                    : call.verifying(methods, key).apply(methods.in(call).get(key));
             return found;
         } finally {
             // An error handler may turn a failure into a miss.

@@ -299,13 +299,6 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         return misses;
     }
 
-    /** Reads a cache for Spring. Returns null for a miss, and for a hit that the method must verify. */
-    final @Nullable Object read(MethodCache cache, Object key) {
-        return check == null && cache.verifier == null
-                ? cache.results.in(this).get(key)
-                : verifying(cache, key).apply(cache.in(this).get(key));
-    }
-
     /** Call it before a read. The result gets the stored value, and returns null instead if the method must verify it. */
     final UnaryOperator<@Nullable Object> verifying(MethodCache cache, Object key) {
         if (check != null) {

@@ -55,11 +55,12 @@ final class UnwrappedAdvice {
     }
 
     /** Returns whether Spring's advice makes this thread's put, and not the body of a method. */
-static boolean isPutOfAdvice() {
- return WALKER.walk(frames -> frames.limit(FRAMES_MAX).anyMatch(frame -> frame.getDeclaringClass() == AbstractCacheInvoker.class));
-}
+    static boolean isPutOfAdvice() {
+        return WALKER.walk(frames ->
+                frames.limit(FRAMES_MAX).anyMatch(frame -> frame.getDeclaringClass() == AbstractCacheInvoker.class));
+    }
 
-private static boolean isCalledByAdvice() {
+    private static boolean isCalledByAdvice() {
         return WALKER.walk(frames -> frames.limit(FRAMES_MAX)
                 .map(StackWalker.StackFrame::getClassName)
                 .takeWhile(name -> !name.equals(MethodCall.class.getName()))

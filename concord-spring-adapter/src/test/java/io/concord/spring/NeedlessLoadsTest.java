@@ -70,16 +70,16 @@ class NeedlessLoadsTest {
     }
 
     @Test
-void a_key_is_absent_after_the_different_put_of_another_instance() {
- there.get("PLN", () -> List.of(1));
- rates.put("PLN", 2);
+    void a_key_is_absent_after_the_different_put_of_another_instance() {
+        there.get("PLN", () -> List.of(1));
+        rates.put("PLN", 2);
 
- assertThat(there.putIfAbsent("PLN", "own")).isNull();
+        assertThat(there.putIfAbsent("PLN", "own")).isNull();
 
- assertThat(there.get("PLN", String.class)).isEqualTo("own");
-}
+        assertThat(there.get("PLN", String.class)).isEqualTo("own");
+    }
 
-@Test
+    @Test
     void a_put_evicts_a_loaded_value_that_a_caller_has_changed() {
         var loaded = new ArrayList<>(List.of(1));
         there.get("CHF", () -> loaded);

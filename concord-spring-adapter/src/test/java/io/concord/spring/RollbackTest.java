@@ -113,30 +113,30 @@ class RollbackTest {
     }
 
     @Test
-void a_rollback_does_not_repeat_the_put_after_a_clear() {
- var cache = one.cache("kept");
+    void a_rollback_does_not_repeat_the_put_after_a_clear() {
+        var cache = one.cache("kept");
 
- inTransaction(false, () -> {
-   cache.clear();
-   count(cache, "frank");
-   CompletableFuture.runAsync(() -> count(cache, "frank")).join();
- });
+        inTransaction(false, () -> {
+            cache.clear();
+            count(cache, "frank");
+            CompletableFuture.runAsync(() -> count(cache, "frank")).join();
+        });
 
- assertThat(cache.get("frank", Integer.class)).isEqualTo(2);
-}
+        assertThat(cache.get("frank", Integer.class)).isEqualTo(2);
+    }
 
-@Test
-void a_rollback_refuses_the_other_loads_of_its_keys_that_are_under_way() {
- var pages = one.cache("pages").methods.results;
- long stampOfOtherLoad = pages.stamp();
+    @Test
+    void a_rollback_refuses_the_other_loads_of_its_keys_that_are_under_way() {
+        var pages = one.cache("pages").methods.results;
+        long stampOfOtherLoad = pages.stamp();
 
- inTransaction(false, () -> pages.get("home", () -> "uncommitted"));
- pages.fill("home", "built from an uncommitted price", stampOfOtherLoad);
+        inTransaction(false, () -> pages.get("home", () -> "uncommitted"));
+        pages.fill("home", "built from an uncommitted price", stampOfOtherLoad);
 
- assertThat(pages.get("home")).isNull();
-}
+        assertThat(pages.get("home")).isNull();
+    }
 
-@Test
+    @Test
     void a_commit_evicts_the_local_value_that_was_loaded_after_such_a_put() {
         var there = other.cache("kept-locally");
 

@@ -55,8 +55,8 @@ public final class CacheChange {
         EVICT,
         /** The put stores its value, as after a commit. */
         STORE,
-/** The put stores its value again if the set still clears its cache. */
-STORE_AFTER_CLEAR,
+        /** The put stores its value again if the set still clears its cache. */
+        STORE_AFTER_CLEAR,
         /** The change is not sent, unless the outcome of the transaction is unknown. */
         SKIP
     }

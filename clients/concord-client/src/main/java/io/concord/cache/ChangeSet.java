@@ -316,7 +316,11 @@ public final class ChangeSet implements CacheTransaction.Changes {
     }
 
     @Override
-    public CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer) { if (outcome != Outcome.COMMITTED) { localFills().forEach(target -> target.cache().dropLocally(target.scope())); } List<CacheChange> due;
+    public CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer) {
+        if (outcome != Outcome.COMMITTED) {
+            localFills().forEach(target -> target.cache().dropLocally(target.scope()));
+        }
+        List<CacheChange> due;
         synchronized (this) {
             if (outcome != Outcome.COMMITTED) {
                 undo(outcome);
@@ -337,14 +341,18 @@ public final class ChangeSet implements CacheTransaction.Changes {
         return sent;
     }
 
-    private synchronized List<Target> localFills() { return List.copyOf(filledLocally); }
+    private synchronized List<Target> localFills() {
+        return List.copyOf(filledLocally);
+    }
 
-/** A put that has acted at once is repeated only to outlast a clear. */
-private boolean isNeedlessAfterRollback(CacheChange change) {
- return change.afterRollback == AfterRollback.SKIP || (change.afterRollback == AfterRollback.STORE_AFTER_CLEAR && !changes.containsKey(new Target(change.cache, Scope.ALL)));
-}
+    /** A put that has acted at once is repeated only to outlast a clear. */
+    private boolean isNeedlessAfterRollback(CacheChange change) {
+        return change.afterRollback == AfterRollback.SKIP
+                || (change.afterRollback == AfterRollback.STORE_AFTER_CLEAR
+                        && !changes.containsKey(new Target(change.cache, Scope.ALL)));
+    }
 
-/** Prepares the last batch, so that it removes the values that can hold uncommitted data. */
+    /** Prepares the last batch, so that it removes the values that can hold uncommitted data. */
     private void undo(Outcome outcome) {
         for (var change : List.copyOf(changes.values())) {
             if (outcome == Outcome.ROLLED_BACK && isNeedlessAfterRollback(change)) {
@@ -353,7 +361,7 @@ private boolean isNeedlessAfterRollback(CacheChange change) {
                 change.discardValue(outcome == Outcome.ROLLED_BACK);
             }
         }
-        
+
         filledLocally.stream().filter(target -> !target.cache().store.isLocal()).forEach(filled::add);
         filled.forEach(
                 target -> changes.putIfAbsent(target, CacheChange.evicting(target.cache(), target.scope(), null)));

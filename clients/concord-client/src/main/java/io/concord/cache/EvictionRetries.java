@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Remembers the evictions that a manager's failed changes leave behind, and resends them together until they arrive. Thread-safe. */
@@ -39,11 +40,14 @@ public final class EvictionRetries {
     /** The remembered evictions of one cache. */
     final class Failed {
         private final ResultStore store;
+        private final AtomicInteger unsettled;
         private final Map<Scope, Eviction> evictions = new LinkedHashMap<>();
         private volatile boolean isEmpty = true;
         private boolean hasOverflown;
 
-        Failed(ResultStore store) {
+        /** @param unsettled is one higher while the cache has such evictions */
+        Failed(ResultStore store, AtomicInteger unsettled) {
+            this.unsettled = unsettled;
             this.store = store;
         }
 
@@ -59,7 +63,9 @@ public final class EvictionRetries {
                     addOrClear(scope);
                 }
                 isEmpty = false;
-                affected.add(this);
+                if (affected.add(this)) {
+                    unsettled.incrementAndGet();
+                }
                 if (!isRetrying) {
                     retryLater(store);
                 }
@@ -167,6 +173,7 @@ public final class EvictionRetries {
             for (var cache : affected) {
                 cache.evictions.clear();
                 cache.isEmpty = true;
+                cache.unsettled.decrementAndGet();
                 cache.hasOverflown = false;
             }
             affected.clear();

@@ -6,13 +6,17 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Writes of one cache that are under way. Thread-safe. */
 final class PendingWrites {
     private final Map<Scope, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
 
-    boolean isEmpty() {
-        return underWay.isEmpty();
+    private final AtomicInteger count;
+
+    /** @param count includes each write until it ends */
+    PendingWrites(AtomicInteger count) {
+        this.count = count;
     }
 
     boolean concern(Scope entry) {
@@ -24,10 +28,14 @@ final class PendingWrites {
         if (write.toCompletableFuture().isDone()) {
             return write;
         }
+        count.incrementAndGet();
         var ended = new CompletableFuture<Boolean>();
         var all = underWay.merge(scope, ended, CompletableFuture::allOf);
         all.thenRun(() -> underWay.remove(scope, all));
-        return write.whenComplete((done, failure) -> ended.complete(true));
+        return write.whenComplete((done, failure) -> {
+            count.decrementAndGet();
+            ended.complete(true);
+        });
     }
 
     /** Completes when the writes that have begun so far and concern the scope have ended, with or without success. */

@@ -225,7 +225,8 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
             again.isPrivate = transaction.defers();
             again.afterRollback = AfterRollback.STORE_AFTER_CLEAR;
             record(transaction, again);
-        } else if (cache.store.isLocal()) { plan(slot.scope(), false);
+        } else if (cache.store.isLocal()) {
+            plan(slot.scope(), false);
             transaction.atEnd(
                     List.of(cache, slot.identity()),
                     outcome -> outcome == Outcome.ROLLED_BACK
@@ -330,7 +331,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         if (transaction != null && change.isPrivate && cache.store.allowsDelay() && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
             // A local put can have the cached object itself, which the transaction has changed.
-skipAfterRollback(change, change.value != null && !cache.store.isLocal());
+            skipAfterRollback(change, change.value != null && !cache.store.isLocal());
             record(transaction, change);
         } else {
             skipAfterRollback(change, change.value == null);

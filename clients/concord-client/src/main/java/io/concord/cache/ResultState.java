@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -39,10 +40,14 @@ public final class ResultState implements OwnWrites {
 
     private final Set<Safeguard> safeguards;
     private final EvictionRetries.Failed failed;
-    private final PendingWrites writes = new PendingWrites();
+
+    /** Counts the writes under way, and one more while evictions wait for their retry. A hit reads only this. */
+    private final AtomicInteger unsettled = new AtomicInteger();
+
+    private final PendingWrites writes = new PendingWrites(unsettled);
 
     /** The writes that an eviction must not overtake. Evictions among themselves need no order. */
-    private final PendingWrites storing = new PendingWrites();
+    private final PendingWrites storing = new PendingWrites(new AtomicInteger());
 
     private final Semaphore detached = new Semaphore(DETACHED_MAX);
 
@@ -55,7 +60,7 @@ public final class ResultState implements OwnWrites {
         this.store = store;
         this.policy = policy;
         this.safeguards = safeguards;
-        this.failed = evictionRetries.new Failed(store);
+        this.failed = evictionRetries.new Failed(store, unsettled);
     }
 
     @Override
@@ -69,7 +74,7 @@ public final class ResultState implements OwnWrites {
 
     @Override
     public boolean isSettled() {
-        return writes.isEmpty() && failed.isEmpty();
+        return unsettled.get() == 0;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.LocalHits;
 import io.concord.cache.operation.ClusterEntries;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.CallerThread;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link ResultCall}, and lets threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-final class Results implements CachedResults, ResultParts.Source {
+final class Results implements CachedResults, ResultParts.Source, LocalHits.Source {
     private static final Object ABSENT = new Object();
 
     private final Parts cache;
@@ -97,6 +98,11 @@ final class Results implements CachedResults, ResultParts.Source {
     @Override
     public Optional<LocalState> localState() {
         return cache.values().localState();
+    }
+
+    @Override
+    public @Nullable LocalHits localHits() {
+        return cache.values().localHits();
     }
 
     @Override

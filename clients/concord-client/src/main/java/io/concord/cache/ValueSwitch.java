@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.LocalHits;
 import io.concord.cache.local.LocalEntries;
 import io.concord.cache.local.LocalValues;
 import io.concord.cache.shared.SharedValues;
@@ -31,6 +32,12 @@ final class ValueSwitch {
     /** An operation asks once, because the answer can change at any time. */
     ValueStore current() {
         return local != null && isLocal() ? local : shared;
+    }
+
+    /** A cluster that is too old grants no lease, so this finds nothing while the values are shared. */
+    @Nullable LocalHits localHits() {
+        var values = local;
+        return values == null ? null : key -> ChangeSet.anyHasPrivateState() ? null : values.find(key, null);
     }
 
     Optional<LocalState> localState() {

@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cache.store.Scope;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class PendingWritesTest {
     @Test
     void a_write_is_settled_before_its_caller_continues() {
-        var pendingWrites = new PendingWrites();
+        var count = new AtomicInteger();
+        var pendingWrites = new PendingWrites(count);
         var write = new CompletableFuture<Boolean>();
-        var seen = pendingWrites.track(Scope.ALL, write).thenApply(done -> pendingWrites.isEmpty());
+        var seen = pendingWrites.track(Scope.ALL, write).thenApply(done -> count.get() == 0);
 
         write.complete(true);
 

@@ -19,11 +19,11 @@ final class LoadJudge implements AutoCloseable {
     private final IdealCaches idealCaches = new IdealCaches(INSTANCES);
     private final Application ideal;
     private final Application concord;
-    
-/** A further instance, which only receives evictions. */
-private final ConcordCacheManager observer = recommended();
 
-private final List<LocalState> observed = opened(observer);
+    /** A further instance, which only receives evictions. */
+    private final ConcordCacheManager observer = recommended();
+
+    private final List<LocalState> observed = opened(observer);
 
     /** @param hasEvicted whether an eviction or a put has left an instance of Concord */
     record Verdict(int loads, int idealLoads, boolean hasEvicted, List<String> results, List<String> idealResults) {}
@@ -49,9 +49,11 @@ private final List<LocalState> observed = opened(observer);
                 .build();
     }
 
-    private static List<LocalState> opened(ConcordCacheManager manager) { return List.of(opened(manager, "prices"), opened(manager, "pages")); }
+    private static List<LocalState> opened(ConcordCacheManager manager) {
+        return List.of(opened(manager, "prices"), opened(manager, "pages"));
+    }
 
-private static LocalState opened(ConcordCacheManager manager, String name) {
+    private static LocalState opened(ConcordCacheManager manager, String name) {
         ResultPolicy onlyLooks = failure -> {};
         var results = Objects.requireNonNull(manager.getConcordCache(name))
                 .getNativeCache()
@@ -76,13 +78,14 @@ private static LocalState opened(ConcordCacheManager manager, String name) {
 
     private List<Long> versions() {
         // Without a use, the observer would unsubscribe.
-observed.forEach(LocalState::isCurrent);
-return observed.stream().map(LocalState::version).toList();
+        observed.forEach(LocalState::isCurrent);
+        return observed.stream().map(LocalState::version).toList();
     }
 
     @Override
     public void close() {
-        concord.close(); observer.destroy();
+        concord.close();
+        observer.destroy();
         ideal.close();
     }
 }

@@ -244,7 +244,10 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public void dropLocally(Scope scope) {
-        if (scope instanceof Scope.One one) { if (subscription.isRelayed() && isLeased()) { subscription.all.notifier.invalidateHere(cache, one.name().fingerprint()); }
+        if (scope instanceof Scope.One one) {
+            if (subscription.isRelayed() && isLeased()) {
+                subscription.all.notifier.invalidateHere(cache, one.name().fingerprint());
+            }
             cache.drop(one.name().fingerprint());
         } else {
             cache.dropAll();

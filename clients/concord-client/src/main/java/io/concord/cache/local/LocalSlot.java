@@ -279,7 +279,8 @@ public record LocalSlot(
         entries.cache.warnOnce(
                 "has local values, so putIfAbsent is atomic only within each instance",
                 "use values=shared if instances must agree");
-        boolean stored = entries.find(named.key()) == null && entries.keep(named, weighed(value, tags), entries.stamp(), false);
+        boolean stored =
+                entries.find(named.key()) == null && entries.keep(named, weighed(value, tags), entries.stamp(), false);
         return new FillResult(stored, stored ? null : entries.find(named.key()));
     }
 

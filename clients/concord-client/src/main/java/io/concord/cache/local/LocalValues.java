@@ -26,6 +26,7 @@ public final class LocalValues implements ValueStore {
     private final StoreConnection connection;
     private final CacheStatistics statistics;
     private final OwnWrites writes;
+    private final boolean hasPrefix;
     private final Supplier<Optional<ValueStore>> replacement;
 
     /** A call continues in the {@code replacement} if it learns that the cluster is too old for local values. */
@@ -35,6 +36,7 @@ public final class LocalValues implements ValueStore {
         this.connection = entries.subscription.connection();
         this.statistics = entries.cluster.background().wiring().statistics();
         this.writes = writes;
+        this.hasPrefix = !entries.cluster.prefix().isEmpty();
         this.replacement = replacement;
     }
 
@@ -42,15 +44,19 @@ public final class LocalValues implements ValueStore {
         return new LocalView(entries, writes);
     }
 
-    
     @Override
     public @Nullable Object readFromMemory(Object key, CallContext call, @Nullable Object ifAbsent) {
+        return find(key, ifAbsent);
+    }
+
+    /** See {@link #readFromMemory}. */
+    public @Nullable Object find(Object key, @Nullable Object ifAbsent) {
         long now = connection.nanoTime();
         if (!cache.isLeased(now)) {
             return null;
         }
         boolean settled = writes.isSettled();
-        var stored = entries.cluster.stored(key);
+        var stored = hasPrefix ? entries.cluster.stored(key) : key;
         var entry = cache.find(stored, now);
         if (entry == null) {
             return settled && ifAbsent != null ? missed(ifAbsent) : null;

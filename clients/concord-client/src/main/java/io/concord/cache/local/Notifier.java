@@ -66,15 +66,15 @@ final class Notifier implements Relay {
     }
 
     /** Invalidates a key in this instance alone, so that its loads under way are refused, too. */
-void invalidateHere(LocalCache cache, int name) {
- subscriber.step(now -> {
-   cache.cursor.ownTick = subscriber.reader.tick();
-   cache.invalidate(name, cache.cursor.ownTick);
-   subscriber.state().advance(cache);
- });
-}
+    void invalidateHere(LocalCache cache, int name) {
+        subscriber.step(now -> {
+            cache.cursor.ownTick = subscriber.reader.tick();
+            cache.invalidate(name, cache.cursor.ownTick);
+            subscriber.state().advance(cache);
+        });
+    }
 
-private void end(Announced announced) {
+    private void end(Announced announced) {
         send(List.of(), List.of(announced));
     }
 

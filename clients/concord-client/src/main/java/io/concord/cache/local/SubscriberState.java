@@ -76,7 +76,12 @@ final class SubscriberState {
      * @param lease that of the subscriber; null if the request is only for the named caches
      * @param caches those that the request names
      */
-    record Sent(Listen listen, @Nullable SubscriberLease lease, List<LocalCache> caches, long atNanos, long appliedChanges) {}
+    record Sent(
+            Listen listen,
+            @Nullable SubscriberLease lease,
+            List<LocalCache> caches,
+            long atNanos,
+            long appliedChanges) {}
 
     SubscriberState(
             String client, boolean hasNotices, PollReader reader, Set<SubscriberSafeguard> safeguards, long nowNanos) {

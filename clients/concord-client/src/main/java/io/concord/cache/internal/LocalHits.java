@@ -1,0 +1,15 @@
+package io.concord.cache.internal;
+
+import org.jspecify.annotations.Nullable;
+
+/** The short way to a local value. Most of a hit's time goes into following references, so this way passes few objects. */
+public interface LocalHits {
+    /** Returns a valid value and counts the hit. After null, the caller must read in the usual way, with the context of its call. */
+    @Nullable Object find(Object key);
+
+    /** The engine's own {@link io.concord.jcache.api.CachedResults} implement this. */
+    interface Source {
+        /** Returns null for a cache with shared values. */
+        @Nullable LocalHits localHits();
+    }
+}
