@@ -1,7 +1,7 @@
 package io.concord.server.audit;
 
-import io.concord.core.protocol.JsonStrings;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -9,11 +9,14 @@ import java.util.Optional;
  * characters are escaped, so that no key can forge a line or hide in one.
  */
 public final class AuditEvent {
+    private static final int FIRST_PRINTABLE = 0x20;
+    private static final int LAST_PRINTABLE = 0x7e;
+
     private final StringBuilder members = new StringBuilder();
 
     public AuditEvent with(String name, String text) {
         name(name);
-        members.append(JsonStrings.quotedAscii(text));
+        quote(text);
         return this;
     }
 
@@ -54,7 +57,22 @@ public final class AuditEvent {
         if (members.length() > 0) {
             members.append(',');
         }
-        members.append(JsonStrings.quotedAscii(name));
+        quote(name);
         return members.append(':');
+    }
+
+    private void quote(String text) {
+        members.append('"');
+        for (int i = 0; i < text.length(); i++) {
+            char character = text.charAt(i);
+            if (character == '"' || character == '\\') {
+                members.append('\\').append(character);
+            } else if (character >= FIRST_PRINTABLE && character <= LAST_PRINTABLE) {
+                members.append(character);
+            } else {
+                members.append(String.format(Locale.ROOT, "\\u%04x", (int) character));
+            }
+        }
+        members.append('"');
     }
 }

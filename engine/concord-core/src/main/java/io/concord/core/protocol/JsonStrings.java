@@ -8,12 +8,17 @@ public final class JsonStrings {
 
     /** Returns the text in quotes. Half of a surrogate pair is escaped, because UTF-8 cannot encode it. */
     public static String quoted(String text) {
-        return quotedUpTo(Character.MAX_CODE_POINT, text);
-    }
-
-    /** Returns the text in quotes, with an escape for each character that is not printable ASCII. */
-    public static String quotedAscii(String text) {
-        return quotedUpTo('~', text);
+        var json = new StringBuilder(text.length() + 2).append('"');
+        for (int at = 0; at < text.length(); ) {
+            int next = text.codePointAt(at);
+            if (needsEscape(next) || Character.getType(next) == Character.SURROGATE) {
+                json.append(escape(text.charAt(at++)));
+            } else {
+                json.appendCodePoint(next);
+                at += Character.charCount(next);
+            }
+        }
+        return json.append('"').toString();
     }
 
     /** Returns whether JSON forbids this code point, or unsigned byte of UTF-8, within a string. */
@@ -25,19 +30,5 @@ public final class JsonStrings {
         return character == '"' || character == '\\'
                 ? "\\" + character
                 : "\\u" + HexFormat.of().toHexDigits(character);
-    }
-
-    private static String quotedUpTo(int lastPlain, String text) {
-        var json = new StringBuilder(text.length() + 2).append('"');
-        for (int at = 0; at < text.length(); ) {
-            int next = text.codePointAt(at);
-            if (needsEscape(next) || next > lastPlain || Character.getType(next) == Character.SURROGATE) {
-                json.append(escape(text.charAt(at++)));
-            } else {
-                json.appendCodePoint(next);
-                at += Character.charCount(next);
-            }
-        }
-        return json.append('"').toString();
     }
 }
