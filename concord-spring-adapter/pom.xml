@@ -174,6 +174,12 @@
                 <exclude>UnreachableClusterTest</exclude>
               </excludes>
               <additionalClasspathDependencies>
+                <!-- Spring 6 recognizes a suspending function with sync only beside this library, which applications in Kotlin have. -->
+                <dependency>
+                  <groupId>org.jetbrains.kotlin</groupId>
+                  <artifactId>kotlin-reflect</artifactId>
+                  <version>${kotlin.version}</version>
+                </dependency>
                 <dependency>
                   <groupId>org.springframework</groupId>
                   <artifactId>spring-context-support</artifactId>
