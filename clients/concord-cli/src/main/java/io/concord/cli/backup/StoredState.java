@@ -54,6 +54,7 @@ record StoredState(Identity identity, KeyspaceView decided, KeyspaceView all) {
                     var content = source.content()) {
                 keyspace.restore(content);
             }
+            keyspace.reach(MembershipCodec.decode(snapshot.membership()).formatLevel());
         }
         var first = snapshot == null ? 1 : snapshot.index() + 1;
         var committed = Math.min(storage.committedIndex(), storage.lastIndex());

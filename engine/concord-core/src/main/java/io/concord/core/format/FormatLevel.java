@@ -23,6 +23,9 @@ public final class FormatLevel {
     /** The level from which the leader relays the evictions of local values from its memory. */
     public static final int FIFTH = 5;
 
+    /** The level from which a cluster takes 4,000 subscribers instead of 1,000. */
+    public static final int SIXTH = 6;
+
     /** The highest level that fits into its field in the formats. */
     public static final int MAX = 0xFFFF;
 

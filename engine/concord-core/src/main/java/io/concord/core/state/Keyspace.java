@@ -46,10 +46,10 @@ public final class Keyspace {
 
     /**
      * Tells the state the cluster's {@link FormatLevel} at the next entry of the log. All replicas must do so at the same entry,
-     * because the history begins there, or rules change.
+     * because the history begins there, or rules change. A snapshot does not record levels above 5, so tell it again after reading one.
      */
     public void reach(int formatLevel) {
-        int level = Math.min(formatLevel, FormatLevel.FIFTH);
+        int level = Math.min(formatLevel, FormatLevel.SIXTH);
         if (level > view.state().history().level()) {
             view = new KeyspaceView(view.state().withHistory(level));
         }

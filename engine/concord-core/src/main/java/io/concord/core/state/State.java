@@ -76,7 +76,9 @@ record State(
         var now = revision == 0 ? Point.BEGINNING : new Point(revision, clockMillis);
         var started = history.isStarted() ? history : History.of(HistoryPolicy.DEFAULTS, now, history.bytesMax());
         return with(
-                started.at(level), clockMillis, level < FormatLevel.FIFTH ? invalidations : invalidations.withModes());
+                started.at(level),
+                clockMillis,
+                level < FormatLevel.FIFTH || invalidations.modes().areOn() ? invalidations : invalidations.withModes());
     }
 
     private State with(History otherHistory, long laterClockMillis, Invalidations others) {

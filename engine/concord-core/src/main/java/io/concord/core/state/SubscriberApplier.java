@@ -1,6 +1,7 @@
 package io.concord.core.state;
 
 import io.concord.core.command.Command;
+import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Limits;
 import io.concord.core.model.Namespace;
 import io.concord.core.model.NamespaceSettings;
@@ -13,13 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class SubscriberApplier {
     static final int SUBSCRIBERS_MAX = 1_000;
 
+    /** From format level 6 on. A deployment doubles a fleet, and a dead instance keeps its place for some seconds. */
+    static final int FLEET_SUBSCRIBERS_MAX = 4_000;
+
     /** Subscribed namespaces need not exist, so their number needs a limit of its own. */
     private static final int CACHES_MAX = 2 * Limits.NAMESPACES_MAX;
 
     /** From format level 5 on. A snapshot counts the caches in 16 bits. */
     private static final int RELAYED_CACHES_MAX = 2 * Subscribe.RELAYED_NAMESPACES_MAX;
-
-    private static final int SUBSCRIPTIONS_MAX = SUBSCRIBERS_MAX * Subscribe.NAMESPACES_MAX;
 
     private final Draft draft;
     private final DraftInvalidations invalidations;
@@ -59,7 +61,7 @@ final class SubscriberApplier {
         return subscriber.relayed()
                 ? own <= Subscribe.RELAYED_NAMESPACES_MAX
                         && caches <= RELAYED_CACHES_MAX
-                        && subscribers().size() + added <= SUBSCRIPTIONS_MAX
+                        && subscribers().size() + added <= (long) subscribersMax() * Subscribe.NAMESPACES_MAX
                 : own <= Subscribe.NAMESPACES_MAX
                         && caches <= (invalidations.current().modes().areOn() ? RELAYED_CACHES_MAX : CACHES_MAX);
     }
@@ -84,7 +86,7 @@ final class SubscriberApplier {
     }
 
     private @Nullable Subscriber joining(Subscribe request) {
-        return subscribers().byId().size() < SUBSCRIBERS_MAX
+        return subscribers().byId().size() < subscribersMax()
                 ? new Subscriber(
                         subscribers().lastId() + 1,
                         draft.moment().author(),
@@ -118,6 +120,10 @@ final class SubscriberApplier {
                 invalidations.destroy(namespace);
             }
         }
+    }
+
+    private int subscribersMax() {
+        return draft.entries().formatLevel() < FormatLevel.SIXTH ? SUBSCRIBERS_MAX : FLEET_SUBSCRIBERS_MAX;
     }
 
     private Subscribers subscribers() {

@@ -235,6 +235,18 @@ class SubscriptionsTest {
     }
 
     @Test
+    void level_6_takes_a_larger_fleet_and_invalidates_nothing() {
+        keyspace.reach(FormatLevel.FIFTH);
+        long stamp = subscriptions().stamp();
+
+        keyspace.reach(FormatLevel.SIXTH);
+        assertThat(subscriptions().stamp()).isEqualTo(stamp);
+
+        IntStream.range(0, 4_001).forEach(i -> subscribe(Subscribe.JOIN, PRICES));
+        assertThat(subscriptions().all()).hasSize(4_000);
+    }
+
+    @Test
     void subscribers_and_their_namespaces_are_limited() {
         var many = IntStream.range(0, Subscribe.NAMESPACES_MAX).mapToObj(i -> new Namespace("cache-" + i));
 
