@@ -198,7 +198,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
 
     @Override
     public CompletionStage<Outcome> toLeader(BatchOperation.ToLeader request) {
-        leaderSearch.onOperation();
+        leaderSearch.onPoll(request.listen().seen().term());
         return besideBatches(request);
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the leader's endpoint. Every node serves every request, but the leader saves a hop between nodes. While operations are
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class LeaderSearch {
     static final long EACH_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long KNOWN_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final System.Logger LOG = System.getLogger(LeaderSearch.class.getName());
 
@@ -30,6 +32,11 @@ final class LeaderSearch {
     private final TransportEnvironment environment;
     private final Map<String, Endpoint> byNode = new ConcurrentHashMap<>();
     private final AtomicLong nextNanos;
+    private volatile long term;
+    private volatile @Nullable Found found;
+
+    /** @param endpoint that of the leader, or the current one if the leader is at none */
+    private record Found(long term, Endpoint endpoint, long atNanos) {}
 
     LeaderSearch(
             List<Endpoint> endpoints,
@@ -54,7 +61,20 @@ final class LeaderSearch {
         }
     }
 
+    /** Like {@link #onOperation}, for a subscriber. It learns of each new leader by its term, so it need not keep asking. */
+    void onPoll(long seenTerm) {
+        term = seenTerm;
+        var last = found;
+        if (last == null
+                || last.term() != seenTerm
+                || last.endpoint() != dispatcher.current()
+                || environment.nanoTime().getAsLong() - last.atNanos() >= KNOWN_NANOS) {
+            onOperation();
+        }
+    }
+
     private void search() {
+        long askedTerm = term;
         var current = dispatcher.current();
         ask(current).thenAccept(leader -> {
             if (leader.isPresent() && !byNode.containsKey(leader.get())) {
@@ -62,9 +82,9 @@ final class LeaderSearch {
                                 .filter(endpoint -> endpoint != current)
                                 .map(this::ask)
                                 .toArray(CompletableFuture<?>[]::new))
-                        .thenRun(() -> prefer(current, leader.get()));
+                        .thenRun(() -> prefer(current, leader.get(), askedTerm));
             } else {
-                leader.ifPresent(id -> prefer(current, id));
+                leader.ifPresent(id -> prefer(current, id, askedTerm));
             }
         });
     }
@@ -84,8 +104,12 @@ final class LeaderSearch {
                 .exceptionally(noToken -> Optional.empty());
     }
 
-    private void prefer(Endpoint current, String leader) {
+    private void prefer(Endpoint current, String leader, long askedTerm) {
         var endpoint = byNode.get(leader);
+        found = new Found(
+                askedTerm,
+                endpoint == null ? current : endpoint,
+                environment.nanoTime().getAsLong());
         if (endpoint != null && endpoint != current) {
             LOG.log(
                     Level.DEBUG,

@@ -31,6 +31,7 @@ public final class Confirmations {
     private final Waits writers;
     private final Consumer<Confirmation> otherMembers;
     private volatile Set<Long> late = Set.of();
+    private volatile boolean leads;
 
     /** @param otherMembers receives each confirmation that a client sends to this node */
     public Confirmations(ReplicatedLog log, Executor answers, Consumer<Confirmation> otherMembers) {
@@ -47,14 +48,24 @@ public final class Confirmations {
         }
     }
 
-    /** Most of these requests confirm only notices, which the other members need not know. */
+    /** Most of these requests confirm only notices, which the other members need not know. Only the leader must hear of each renewal. */
     void confirm(Author caller, BatchOperation.Listen request) {
-        if ((request.renews()
-                        || request.seen().stamp()
-                                > heardOf(request.subscriber()).stamp())
+        boolean isNew = request.seen().stamp() > heardOf(request.subscriber()).stamp();
+        if ((isNew || request.renews())
                 && log.localView().subscriptions().find(request, caller).isPresent()) {
-            share(new Confirmation(request.subscriber(), request.seen().stamp()));
+            var confirmation =
+                    new Confirmation(request.subscriber(), request.seen().stamp());
+            if (isNew || !leads) {
+                share(confirmation);
+            } else {
+                count(confirmation);
+            }
         }
+    }
+
+    /** Tells whether this member is the leader. */
+    public void setLeads(boolean isLeader) {
+        leads = isLeader;
     }
 
     private void share(Confirmation confirmation) {
@@ -64,13 +75,15 @@ public final class Confirmations {
 
     /** Records confirmations, which can be late or repeated. */
     public void received(List<Confirmation> confirmations) {
-        for (var one : confirmations) {
-            heard.merge(
-                    one.subscriber(),
-                    new Heard(one.stamp(), 1),
-                    (old, now) -> new Heard(Math.max(old.stamp(), now.stamp()), old.count() + 1));
-        }
+        confirmations.forEach(this::count);
         writers.check();
+    }
+
+    private void count(Confirmation one) {
+        heard.merge(
+                one.subscriber(),
+                new Heard(one.stamp(), 1),
+                (old, now) -> new Heard(Math.max(old.stamp(), now.stamp()), old.count() + 1));
     }
 
     public Heard heardOf(long subscriber) {

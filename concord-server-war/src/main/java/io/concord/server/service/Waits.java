@@ -7,36 +7,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Requests that each wait for a condition. They hold no thread. Thread-safe. */
 public final class Waits {
     private static final int WAITING_MAX = 2_000;
 
-    private final class Waiting implements Executor {
-        final BooleanSupplier condition;
-        final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-
-        /** The thread that has found the condition, and answers the request itself. */
-        private volatile @Nullable Thread answering;
-
-        Waiting(BooleanSupplier condition) {
-            this.condition = condition;
-        }
-
-        void check(@Nullable Thread thread) {
+    private record Waiting(BooleanSupplier condition, CompletableFuture<Boolean> ended) {
+        void check() {
             if (!ended.isDone() && condition.getAsBoolean()) {
-                answering = thread;
                 ended.complete(true);
-            }
-        }
-
-        @Override
-        public void execute(Runnable answer) {
-            if (Thread.currentThread().equals(answering)) {
-                answer.run();
-            } else {
-                answers.execute(answer);
             }
         }
     }
@@ -63,21 +42,16 @@ public final class Waits {
         if (holds || waiting.size() >= WAITING_MAX) {
             return CompletableFuture.completedFuture(holds);
         }
-        var one = new Waiting(condition);
+        var one = new Waiting(condition, new CompletableFuture<>());
         waiting.add(one);
-        one.check(null);
+        one.check();
         return one.ended
                 .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
-                .whenCompleteAsync((held, failure) -> waiting.remove(one), one);
+                .whenCompleteAsync((held, failure) -> waiting.remove(one), answers);
     }
 
     /** Tests all conditions again. */
     public void check() {
-        waiting.forEach(one -> one.check(null));
-    }
-
-    /** Like {@link #check}, but continues the requests on this thread. That saves a change of threads if none of them can block. */
-    public void checkHere() {
-        waiting.forEach(one -> one.check(Thread.currentThread()));
+        waiting.forEach(Waiting::check);
     }
 }

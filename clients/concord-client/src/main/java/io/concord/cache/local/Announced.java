@@ -1,6 +1,5 @@
 package io.concord.cache.local;
 
-import io.concord.cache.local.Outbox.PendingNotice;
 import io.concord.cache.store.Relay;
 import io.concord.core.operation.Notice;
 import io.concord.transport.runtime.Timer;
@@ -98,14 +97,29 @@ final class Announced implements Relay.Announcement {
         return last;
     }
 
-    /** Completes when the end is in the outbox. It must not overtake the announcement. */
-    CompletableFuture<?> end() {
+    /**
+     * Completes when the end is ready. It must not overtake the announcement.
+     *
+     * @param carrier the notice that takes the end to the leader; null if there is none
+     */
+    CompletableFuture<?> end(@Nullable PendingNotice carrier) {
         cancelExpiry.run();
         long expiry;
         synchronized (this) {
             hasEnded = true;
             expiry = sentNanos + 2 * OPEN_NANOS_MAX;
         }
-        return whenAnswered().thenRun(() -> outbox.end(notice.announcement(), expiry));
+        var carried = CompletableFuture.completedFuture(Outbox.REFUSED);
+        if (carrier != null) {
+            carrier.ends.add(notice.announcement());
+            carried = carrier.confirmed.exceptionally(failure -> Outbox.REFUSED);
+        }
+        var answered = whenAnswered();
+        carried.thenAcceptBoth(answered, (term, announced) -> {
+            if (term == Outbox.REFUSED) {
+                outbox.end(notice.announcement(), expiry);
+            }
+        });
+        return answered;
     }
 }

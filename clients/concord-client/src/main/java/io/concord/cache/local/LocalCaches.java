@@ -40,6 +40,10 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     private final AtomicLong recovery = new AtomicLong();
     private final AtomicLong upgradeCheckNanos;
     private final AtomicBoolean isJoinDue = new AtomicBoolean();
+    /** Whether a cache was closed before the cluster had its changes. */
+    private final AtomicBoolean hasLostChanges = new AtomicBoolean();
+
+    private volatile CompletableFuture<Boolean> delivery = CompletableFuture.completedFuture(true);
 
     public LocalCaches(StoreConnection connection, Timer timer) {
         this(connection, timer, EnumSet.allOf(SubscriberSafeguard.class));
@@ -49,7 +53,17 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         this.connection = connection;
         this.timer = timer;
         this.stamps = new Stamps(connection, this);
-        this.subscriber = new Subscriber(connection, timer, safeguards, this::follow);
+        this.subscriber = new Subscriber(connection, timer, safeguards, new Subscriber.Listener() {
+            @Override
+            public void stepped() {
+                follow();
+            }
+
+            @Override
+            public CompletionStage<?> left() {
+                return deliverAfterLeaving();
+            }
+        });
         this.catchUp = new CatchUp(subscriber, timer);
         this.outbox = new Outbox(subscriber, catchUp, timer);
         this.notifier = new Notifier(subscriber, outbox, timer);
@@ -86,7 +100,10 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     }
 
     void close(LocalCache cache) {
-        writers.remove(cache);
+        var closed = writers.remove(cache);
+        if (closed != null && !closed.stream().allMatch(OwnWrites::isSettled)) {
+            hasLostChanges.set(true);
+        }
         subscriber.close(cache);
     }
 
@@ -123,7 +140,9 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         }
         long present = subscriber.recovery();
         if (recovery.getAndSet(present) != present && present != 0) {
-            deliver(present);
+            var done = new CompletableFuture<Boolean>();
+            delivery = done;
+            deliver(present, done);
         }
         var state = subscriber.state();
         if (!state.hasNotices && applied() != Long.MAX_VALUE) {
@@ -131,9 +150,17 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         }
     }
 
+    /** A recovery also waits for a subscriber that has left since its beginning, and would clear its caches. */
+    private CompletionStage<Boolean> deliverAfterLeaving() {
+        return hasLostChanges.getAndSet(false) || !subscriber.state().hasNotices
+                ? CompletableFuture.completedFuture(false)
+                : locate().thenCompose(located -> delivery);
+    }
+
     /** Reports to the leader once no call takes the cluster for unavailable, and all evictions of the outage have arrived. */
-    private void deliver(long id) {
+    private void deliver(long id, CompletableFuture<Boolean> ended) {
         if (subscriber.recovery() != id) {
+            ended.complete(false);
             return;
         }
         var asking = subscriber.state();
@@ -151,9 +178,9 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         delivered.whenComplete((done, failure) -> {
             if (failure == null) {
                 subscriber.step(now -> asking.delivered = Math.max(asking.delivered, id));
-                locate();
+                locate().thenRun(() -> ended.complete(true));
             } else {
-                timer.after(DELIVERY_RETRY_NANOS, () -> deliver(id));
+                timer.after(DELIVERY_RETRY_NANOS, () -> deliver(id, ended));
             }
         });
     }
@@ -181,12 +208,15 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         outbox.close();
     }
 
-    /** Leaves until the next call. Waits until the cluster knows it, but no longer than writers would wait otherwise. */
+    /** Leaves until the next call. Waits until the cluster knows it, but only for a lease, or until an election should be over. */
     public void leave() {
         leave(() -> {});
     }
 
     private void leave(Runnable underLock) {
+        long patienceMillis = Math.max(
+                Subscribe.LEASE_MILLIS,
+                2 * Subscribe.LEASE_MILLIS - TimeUnit.NANOSECONDS.toMillis(subscriber.unservedNanos()));
         notifier.close();
         var ended = outbox.flush();
         subscriber.step(now -> {
@@ -197,7 +227,7 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
                 .thenCompose(joined -> subscriber.unsubscriptions())
                 .thenCombine(ended, (left, sent) -> true)
                 .toCompletableFuture()
-                .completeOnTimeout(false, Subscribe.LEASE_MILLIS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(false, patienceMillis, TimeUnit.MILLISECONDS)
                 .join();
     }
 }

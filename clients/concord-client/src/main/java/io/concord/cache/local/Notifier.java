@@ -1,7 +1,6 @@
 package io.concord.cache.local;
 
 import io.concord.cache.local.CacheCursor.Mode;
-import io.concord.cache.local.Outbox.PendingNotice;
 import io.concord.cache.store.Relay;
 import io.concord.core.operation.Notice;
 import io.concord.transport.runtime.Timer;
@@ -34,8 +33,7 @@ final class Notifier implements Relay {
         this.subscriber = subscriber;
         this.outbox = outbox;
         this.timer = timer;
-        this.shared = new SharedAnnouncement(
-                subscriber, timer, onCrash -> begin(new NoticeKeys(), onCrash, false), this::end);
+        this.shared = new SharedAnnouncement(subscriber, timer, this);
     }
 
     /** Returns whether a step of {@link #atomically} runs on this thread. */
@@ -74,7 +72,7 @@ final class Notifier implements Relay {
         });
     }
 
-    private void end(Announced announced) {
+    void end(Announced announced) {
         send(List.of(), List.of(announced));
     }
 
@@ -83,26 +81,27 @@ final class Notifier implements Relay {
         changes.forEach(change -> keys.add(change.cache, change.names, change.check.digest()));
         var ended = new ArrayList<Announced>();
         for (var one : announcements) {
-            if (one instanceof Announced announced && open.remove(announced)) {
+            var own = one instanceof SharedAnnouncement.Commit commit ? commit.finish() : one;
+            if (own instanceof Announced announced && open.remove(announced)) {
                 ended.add(announced);
                 keys.addAll(announced.keys);
             }
         }
         applyHere(changes, keys, ended);
 
-        CompletableFuture<?> endsAreReady = DONE;
-        for (var one : ended) {
-            endsAreReady = CompletableFuture.allOf(endsAreReady, one.end());
+        CompletionStage<Boolean> sent;
+        if (!changes.isEmpty() && needsNotice(changes, keys, ended)) {
+            sent = notice(changes, keys, ended);
+        } else {
+            ended.forEach(one -> one.end(null));
+            sent = changes.isEmpty()
+                    ? DONE
+                    : CompletableFuture.completedFuture(
+                            complete(changes, ended.get(0).term(), null));
         }
-        var sent = changes.isEmpty()
-                ? DONE
-                : needsNotice(changes, keys, ended)
-                        ? notice(changes, keys, endsAreReady)
-                        : CompletableFuture.completedFuture(
-                                complete(changes, ended.get(0).term(), null));
         for (var one : announcements) {
-            if (one instanceof SharedAnnouncement.Use use) {
-                sent.thenRun(use::release);
+            if (one instanceof SharedAnnouncement.Commit commit) {
+                sent.thenRun(commit::release);
             }
         }
         return sent;
@@ -137,10 +136,14 @@ final class Notifier implements Relay {
     }
 
     /** The ends travel with the notice, so that the next load of any instance is stored. */
-    private CompletionStage<Boolean> notice(List<OwnChange> changes, NoticeKeys keys, CompletableFuture<?> after) {
+    private CompletionStage<Boolean> notice(List<OwnChange> changes, NoticeKeys keys, List<Announced> ended) {
         var pending = new PendingNotice(new Notice(Notice.PLAIN, keys.parts(), List.of()), keys.caches(), true);
         outbox.admit(pending);
-        after.thenRun(() -> outbox.send(pending));
+        CompletableFuture<?> endsAreReady = DONE;
+        for (var one : ended) {
+            endsAreReady = CompletableFuture.allOf(endsAreReady, one.end(pending));
+        }
+        endsAreReady.thenRun(() -> outbox.send(pending));
         return pending.confirmed.handle((term, failure) -> complete(changes, term, failure));
     }
 
@@ -164,7 +167,21 @@ final class Notifier implements Relay {
         var caches = new ArrayList<LocalCache>(changes.size());
         changes.forEach(change -> caches.add(((LocalEntries) change.store()).cache));
         var use = shared.useIfBusy(caches);
-        return use != null ? use : begin(changes, false);
+        return use != null ? shared.begin(use, changes) : begin(changes, false);
+    }
+
+    /** Announces changes as evictions on crash, which cost the other instances nothing. */
+    Announced beginOnCrash(List<PlannedEviction> changes) {
+        return begin(
+                changes.stream()
+                        .map(change -> new PlannedEviction(change.store(), change.scope(), false))
+                        .toList(),
+                false);
+    }
+
+    /** See {@link Notice#isShared}. */
+    Announced beginShared(NoticeKeys onCrash) {
+        return begin(-numbers.incrementAndGet(), new NoticeKeys(), onCrash, false);
     }
 
     @Override
@@ -187,11 +204,11 @@ final class Notifier implements Relay {
             var entries = (LocalEntries) change.store();
             (change.isCertain() ? keys : onCrash).add(entries.cache, entries.namesOf(change.scope()));
         }
-        return begin(keys, onCrash, awaits);
+        return begin(numbers.incrementAndGet(), keys, onCrash, awaits);
     }
 
-    private Announced begin(NoticeKeys keys, NoticeKeys onCrash, boolean awaits) {
-        var announced = new Announced(numbers.incrementAndGet(), keys, onCrash, awaits, outbox);
+    private Announced begin(long number, NoticeKeys keys, NoticeKeys onCrash, boolean awaits) {
+        var announced = new Announced(number, keys, onCrash, awaits, outbox);
         open.add(announced);
         announced.expireBy(timer, () -> end(announced));
         announced.begin(subscriber.connection.nanoTime());

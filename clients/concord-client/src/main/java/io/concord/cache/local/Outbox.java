@@ -3,17 +3,16 @@ package io.concord.cache.local;
 import io.concord.cache.local.SubscriberState.Sent;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
-import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.spi.Failures;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +33,10 @@ final class Outbox {
     /** The term of a notice that the cluster does not take, so that its evictions need the log. */
     static final long REFUSED = 0;
 
-    /** Leaves room on a standing connection. */
-    private static final int UNDER_WAY_MAX = 32;
-
-    /** Notices share the next request while the last one is under way, but wait no longer than this for it. */
+    /**
+     * Notices share the next request while the last one is under way, but wait only this long for each request under way. So the
+     * two seconds of a dead subscriber need 28 requests, and delay a notice by 140 ms at most.
+     */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final int NOTICES_MAX = 1_000;
@@ -44,29 +44,30 @@ final class Outbox {
 
     private static final long END_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** A notice on its way. */
-    static final class PendingNotice {
-        /** Completes with the term of the leader that has confirmed it, or with {@link #REFUSED}. Fails at the timeout. */
-        final CompletableFuture<Long> confirmed = new CompletableFuture<>();
+    /** Beyond its timeout, a notice may wait for a lease from one leader, and for a lease from the next. */
+    private static final long EXTENSION_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(3 * Subscribe.LEASE_MILLIS);
 
-        private final Notice notice;
-        private final Collection<LocalCache> caches;
-        private final boolean awaits;
-        private volatile long term;
-        private volatile boolean isUnderWay;
-        private volatile @Nullable Throwable failure;
+    /** The notices that can share a request. */
+    private static final class Lane {
+        final Deque<PendingNotice> ready = new ArrayDeque<>();
+        final List<Request> underWay = new ArrayList<>();
 
-        /** @param awaits see {@link BatchOperation.Notify#awaits} */
-        PendingNotice(Notice notice, Collection<LocalCache> caches, boolean awaits) {
-            this.awaits = awaits;
-            this.notice = notice;
-            this.caches = caches;
+        @Nullable Request last;
+
+        long lastNanos;
+
+        boolean isFree(long nowNanos) {
+            return last == null || nowNanos - lastNanos >= GATHER_NANOS * underWay.size();
         }
     }
 
     /** @param ends the times at which the announcements expire, by their numbers */
     private record Request(
-            long term, List<PendingNotice> pendingNotices, Map<Long, Long> ends, CompletableFuture<Outcome> answer) {}
+            Lane lane,
+            long term,
+            List<PendingNotice> pendingNotices,
+            Map<Long, Long> ends,
+            CompletableFuture<Outcome> answer) {}
 
     private final Subscriber subscriber;
     private final CatchUp catchUp;
@@ -74,12 +75,13 @@ final class Outbox {
     private final Set<PendingNotice> open = ConcurrentHashMap.newKeySet();
 
     // Guarded by this.
-    private final Deque<PendingNotice> ready = new ArrayDeque<>();
-    private final List<Request> underWay = new ArrayList<>();
+    private final Lane awaiting = new Lane();
+    /** A transaction holds its connection while it announces, so its request must not wait behind one that awaits a subscriber. */
+    private final Lane announcing = new Lane();
+
     private Map<Long, Long> ends = new LinkedHashMap<>();
     private long endsDueNanos;
-    private @Nullable Request last;
-    private long lastNanos;
+
     private boolean hasAlarm;
 
     Outbox(Subscriber subscriber, CatchUp catchUp, Timer timer) {
@@ -91,22 +93,21 @@ final class Outbox {
     /** Starts the timeout of a notice that is sent later. */
     void admit(PendingNotice pending) {
         open.add(pending);
-        var timeout = timer.after(
-                subscriber.connection.timeout().toNanos(),
-                () -> pending.confirmed.completeExceptionally(late(pending)));
+        var timeout =
+                timer.after(subscriber.connection.timeout().toNanos(), () -> expire(pending, EXTENSION_NANOS_MAX));
         pending.confirmed.whenComplete((term, failure) -> {
             timeout.run();
             open.remove(pending);
         });
     }
 
-    private RuntimeException late(PendingNotice pending) {
-        var text = "the eviction in '" + pending.caches.iterator().next().namespace()
-                + "' was not confirmed: the timeout of "
-                + subscriber.connection.timeout().toMillis() + " ms has expired";
-        return pending.isUnderWay
-                ? new IndeterminateException(text, pending.failure)
-                : new UnavailableException(text, pending.failure);
+    /** While the cluster renews leases, the other instances answer from memory. A writer that gave up would let them return stale values. */
+    private void expire(PendingNotice pending, long extensionNanos) {
+        if (extensionNanos <= 0 || !subscriber.isServed() || (pending.hasFailed && pending.term == subscriber.term())) {
+            pending.timeOut(subscriber.connection.timeout());
+        } else if (!pending.confirmed.isDone()) {
+            timer.after(RETRY_NANOS, () -> expire(pending, extensionNanos - RETRY_NANOS));
+        }
     }
 
     void send(PendingNotice pending) {
@@ -142,9 +143,10 @@ final class Outbox {
     }
 
     private void enqueue(PendingNotice pending, long term) {
+        pending.hasFailed = false;
         pending.term = term;
         synchronized (this) {
-            ready.add(pending);
+            (pending.awaits ? awaiting : announcing).ready.add(pending);
         }
         sendNext();
     }
@@ -163,7 +165,7 @@ final class Outbox {
     }
 
     private void setAlarm() {
-        if (!hasAlarm && !(ends.isEmpty() && ready.isEmpty())) {
+        if (!hasAlarm && !(ends.isEmpty() && awaiting.ready.isEmpty() && announcing.ready.isEmpty())) {
             hasAlarm = true;
             timer.after(GATHER_NANOS, () -> {
                 synchronized (this) {
@@ -182,28 +184,34 @@ final class Outbox {
 
     private synchronized @Nullable Request nextRequest() {
         long now = subscriber.connection.nanoTime();
-        ready.removeIf(pending -> pending.confirmed.isDone());
-        if (underWay.size() >= UNDER_WAY_MAX
-                || (last != null && now - lastNanos < GATHER_NANOS)
-                || (ready.isEmpty() && (ends.isEmpty() || now - endsDueNanos < 0))) {
-            setAlarm();
-            return null;
+        for (var lane : List.of(announcing, awaiting)) {
+            lane.ready.removeIf(pending -> pending.confirmed.isDone());
+            if (!lane.ready.isEmpty() && lane.isFree(now)) {
+                return nextRequest(lane, now);
+            }
         }
+        if (!ends.isEmpty() && now - endsDueNanos >= 0 && announcing.isFree(now)) {
+            return nextRequest(announcing, now);
+        }
+        setAlarm();
+        return null;
+    }
+
+    private Request nextRequest(Lane lane, long nowNanos) {
+        long term = lane.ready.isEmpty() ? subscriber.term() : lane.ready.getFirst().term;
         var pendingNotices = new ArrayList<PendingNotice>();
-        for (var each = ready.iterator(); each.hasNext() && pendingNotices.size() < NOTICES_MAX; ) {
+        for (var each = lane.ready.iterator(); each.hasNext() && pendingNotices.size() < NOTICES_MAX; ) {
             var pending = each.next();
-            if (pendingNotices.isEmpty()
-                    || (pending.term == pendingNotices.get(0).term && pending.awaits == pendingNotices.get(0).awaits)) {
+            if (pending.term == term) {
                 pendingNotices.add(pending);
                 each.remove();
             }
         }
-        long term = pendingNotices.isEmpty() ? subscriber.term() : pendingNotices.get(0).term;
-        var request = new Request(term, pendingNotices, ends, new CompletableFuture<>());
+        var request = new Request(lane, term, pendingNotices, ends, new CompletableFuture<>());
         ends = new LinkedHashMap<>();
-        underWay.add(request);
-        last = request;
-        lastNanos = now;
+        lane.underWay.add(request);
+        lane.last = request;
+        lane.lastNanos = nowNanos;
         return request;
     }
 
@@ -211,23 +219,19 @@ final class Outbox {
         var asking = subscriber.state();
         var notices = new ArrayList<Notice>();
         var caches = new LinkedHashSet<LocalCache>();
-        boolean awaits = false;
+        var ended = new ArrayList<>(request.ends().keySet());
         for (var pending : request.pendingNotices()) {
             notices.add(pending.notice);
             caches.addAll(pending.caches);
-            awaits = pending.awaits;
+            ended.addAll(pending.ends);
             pending.isUnderWay = true;
         }
         Sent sent;
         synchronized (subscriber) {
             sent = asking.ofWriter(caches, subscriber.connection.nanoTime());
         }
-        var notify = new BatchOperation.Notify(
-                sent.listen(),
-                request.term(),
-                notices,
-                List.copyOf(request.ends().keySet()),
-                awaits);
+        var notify =
+                new BatchOperation.Notify(sent.listen(), request.term(), notices, ended, request.lane() == awaiting);
         request.answer().whenComplete((outcome, failure) -> ended(request, outcome, failure));
         subscriber.connection.toLeader(notify).whenComplete((outcome, failure) -> {
             if (failure != null) {
@@ -247,8 +251,9 @@ final class Outbox {
         boolean isRefused =
                 outcome instanceof BatchOutcome.Failed failed && failed.effect() == ErrorCode.Effect.REFUSED;
         synchronized (this) {
-            underWay.removeIf(other -> other == request);
-            last = last == request ? null : last;
+            var lane = request.lane();
+            lane.underWay.removeIf(other -> other == request);
+            lane.last = lane.last == request ? null : lane.last;
         }
         if (!isConfirmed && !request.ends().isEmpty()) {
             end(request.ends(), END_RETRY_NANOS);
@@ -256,6 +261,7 @@ final class Outbox {
         sendNext();
         for (var pending : request.pendingNotices()) {
             pending.isUnderWay = outcome instanceof BatchOutcome.Failed failed && failed.isUnconfirmed();
+            pending.hasFailed = !pending.isUnderWay;
             if (isConfirmed || isRefused) {
                 pending.confirmed.complete(isConfirmed ? request.term() : REFUSED);
             } else {
@@ -266,27 +272,27 @@ final class Outbox {
 
     /** Gives up the requests to earlier leaders, which may be paused. */
     void follow(long term) {
-        List<Request> outdated;
-        synchronized (this) {
-            outdated =
-                    underWay.stream().filter(request -> request.term() < term).toList();
-        }
-        outdated.forEach(request ->
-                request.answer().completeExceptionally(new UnavailableException("the leader has changed", null)));
+        underWay().stream()
+                .filter(request -> request.term() < term)
+                .forEach(request -> request.answer()
+                        .completeExceptionally(new UnavailableException("the leader has changed", null)));
+    }
+
+    private synchronized List<Request> underWay() {
+        return Stream.concat(announcing.underWay.stream(), awaiting.underWay.stream())
+                .toList();
     }
 
     /** Sends the waiting ends. Completes when the requests under way have ended. */
     CompletableFuture<?> flush() {
         synchronized (this) {
             endsDueNanos = subscriber.connection.nanoTime();
-            last = null;
+            announcing.last = null;
+            awaiting.last = null;
         }
         sendNext();
-        synchronized (this) {
-            return CompletableFuture.allOf(
-                            underWay.stream().map(Request::answer).toArray(CompletableFuture<?>[]::new))
-                    .handle((done, failure) -> true);
-        }
+        return CompletableFuture.allOf(underWay().stream().map(Request::answer).toArray(CompletableFuture<?>[]::new))
+                .handle((done, failure) -> true);
     }
 
     /** Fails the open notices, because the timer runs no more. */

@@ -3,19 +3,22 @@ package io.concord.cache.local;
 import io.concord.cache.store.Relay;
 import io.concord.transport.runtime.Timer;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Saves a busy writer the request before each commit. Its transactions share one announcement, by which the leader clears their caches if the
- * writer dies. Thread-safe.
+ * writer dies. The leader does that only once, so a slow commit, which could outlast that clear, also announces its own keys. Thread-safe.
  */
 final class SharedAnnouncement {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
     /** Leaves the last transaction half a minute until the announcement expires. */
     private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
@@ -25,17 +28,18 @@ final class SharedAnnouncement {
 
     private final Subscriber subscriber;
     private final Timer timer;
-    private final Function<NoticeKeys, Announced> begin;
-    private final Consumer<Announced> end;
+    private final Notifier notifier;
     private final CommitPace pace = new CommitPace();
 
     // Guarded by this.
+    private final Set<Commit> committing = new LinkedHashSet<>();
+    private boolean isWatching;
     private @Nullable Use present;
     private boolean isBeginning;
     private long busyNanos;
 
     /** One announcement. Its users are the transactions that rely on it, and this class until it retires the announcement. */
-    final class Use implements Relay.Announcement {
+    final class Use {
         private final Announced announced;
         private final long beganNanos;
         private int users = 1;
@@ -45,29 +49,88 @@ final class SharedAnnouncement {
             this.beganNanos = beganNanos;
         }
 
-        @Override
-        public CompletionStage<?> arrived() {
-            return announced.arrived();
-        }
-
-        /** Call it once for each use, when the transaction's notice has ended. */
-        void release() {
+        private void release() {
             boolean isLast;
             synchronized (SharedAnnouncement.this) {
                 isLast = --users == 0;
             }
             if (isLast) {
-                end.accept(announced);
+                notifier.end(announced);
             }
         }
     }
 
-    SharedAnnouncement(
-            Subscriber subscriber, Timer timer, Function<NoticeKeys, Announced> begin, Consumer<Announced> end) {
+    /** One transaction that relies on the shared announcement. */
+    final class Commit implements Relay.Announcement {
+        private final Use use;
+        private final List<Relay.PlannedEviction> changes;
+        private final long beganNanos = subscriber.connection.nanoTime();
+        /** Completes with its own announcement, or with null if it has finished first. */
+        private final CompletableFuture<@Nullable Announced> own = new CompletableFuture<>();
+
+        private Commit(Use use, List<Relay.PlannedEviction> changes) {
+            this.use = use;
+            this.changes = changes;
+        }
+
+        @Override
+        public CompletionStage<?> arrived() {
+            return use.announced.arrived();
+        }
+
+        private void announceKeys() {
+            var announced = notifier.beginOnCrash(changes);
+            if (!own.complete(announced)) {
+                notifier.end(announced);
+            }
+        }
+
+        /** Notes that the database has answered. Returns the announcement that the caller must end, if there is one. */
+        @Nullable Announced finish() {
+            synchronized (SharedAnnouncement.this) {
+                committing.remove(this);
+            }
+            own.complete(null);
+            return own.join();
+        }
+
+        /** Call it once, when the transaction's notice has ended. */
+        void release() {
+            use.release();
+        }
+    }
+
+    SharedAnnouncement(Subscriber subscriber, Timer timer, Notifier notifier) {
         this.subscriber = subscriber;
         this.timer = timer;
-        this.begin = begin;
-        this.end = end;
+        this.notifier = notifier;
+    }
+
+    synchronized Commit begin(Use use, List<Relay.PlannedEviction> changes) {
+        var commit = new Commit(use, changes);
+        committing.add(commit);
+        if (!isWatching) {
+            watch();
+        }
+        return commit;
+    }
+
+    /** A timer for each commit would wake a thread each time. */
+    private void watch() {
+        isWatching = !committing.isEmpty();
+        if (isWatching) {
+            timer.after(SLOW_NANOS, () -> takeSlow().forEach(Commit::announceKeys));
+        }
+    }
+
+    private synchronized List<Commit> takeSlow() {
+        long now = subscriber.connection.nanoTime();
+        var slow = committing.stream()
+                .filter(commit -> now - commit.beganNanos >= SLOW_NANOS)
+                .toList();
+        slow.forEach(committing::remove);
+        watch();
+        return slow;
     }
 
     /** Notes a commit. Returns null if it needs an announcement of its own. */
@@ -96,7 +159,7 @@ final class SharedAnnouncement {
             earlier.forEach(cache -> next.add(cache, List.of()));
         }
         caches.forEach(cache -> next.add(cache, List.of()));
-        var begun = new Use(begin.apply(next), now);
+        var begun = new Use(notifier.beginShared(next), now);
         replace(begun);
         timer.after(IDLE_NANOS, () -> retireIfIdle(begun));
         return null;

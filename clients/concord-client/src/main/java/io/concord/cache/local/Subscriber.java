@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +26,14 @@ import org.jspecify.annotations.Nullable;
  * answers, and sends its requests. Its lock guards that state and the {@link PollReader}. Thread-safe.
  */
 final class Subscriber {
+    /** The time between two renewals, and the patience for the second one. */
+    private static final long SERVED_NANOS = TimeUnit.MILLISECONDS.toNanos(1_200);
+
     final StoreConnection connection;
     final PollReader reader;
     private final Set<SubscriberSafeguard> safeguards;
     private final Alarm alarm;
-    private final Runnable afterStep;
+    private final Listener listener;
     private CompletableFuture<?> left = CompletableFuture.completedFuture(true);
 
     /** Each cluster and protocol has its own, so that a late answer of another one is recognized. */
@@ -39,12 +43,23 @@ final class Subscriber {
     private volatile @Nullable SubscriberLease lease;
     private volatile long term;
     private volatile long recovery;
+    /** When the last renewal that the leader has answered was sent. */
+    private volatile long renewedNanos;
 
-    /** @param afterStep runs without the lock, whenever the stamp, the term or the recovery may have changed */
-    Subscriber(StoreConnection connection, Timer timer, Set<SubscriberSafeguard> safeguards, Runnable afterStep) {
+    /** Its methods run without the lock. */
+    interface Listener {
+        /** Reports that the stamp, the term or the recovery may have changed. */
+        void stepped();
+
+        /** Reports that the cluster has an unsubscription. Completes when the client may stop. */
+        CompletionStage<?> left();
+    }
+
+    Subscriber(StoreConnection connection, Timer timer, Set<SubscriberSafeguard> safeguards, Listener listener) {
         this.connection = connection;
         this.safeguards = safeguards;
-        this.afterStep = afterStep;
+        this.listener = listener;
+        this.renewedNanos = connection.nanoTime() - TimeUnit.DAYS.toNanos(1);
         this.reader = new PollReader(connection, safeguards);
         this.alarm = new Alarm(timer, () -> step(now -> {}));
         this.state = newState(true);
@@ -84,6 +99,15 @@ final class Subscriber {
 
     long recovery() {
         return recovery;
+    }
+
+    /** Returns the time since the last renewal that the leader has answered, with or without a lease. */
+    long unservedNanos() {
+        return connection.nanoTime() - renewedNanos;
+    }
+
+    boolean isServed() {
+        return unservedNanos() < SERVED_NANOS;
     }
 
     /** Returns a cache that has had no answer yet. */
@@ -153,7 +177,14 @@ final class Subscriber {
 
     /** See {@link SubscriberState#answered}. */
     boolean answered(SubscriberState asking, Sent sent, @Nullable Outcome outcome) {
-        return compute(now -> asking == state && asking.answered(sent, outcome, now));
+        return compute(now -> {
+            if (sent.listen().renews()
+                    && outcome instanceof BatchOutcome.PollResponse
+                    && sent.atNanos() - renewedNanos > 0) {
+                renewedNanos = sent.atNanos();
+            }
+            return asking == state && asking.answered(sent, outcome, now);
+        });
     }
 
     /** Completes when the cluster has the unsubscriptions so far. */
@@ -192,7 +223,7 @@ final class Subscriber {
             recovery = reader.recovery();
         }
         // A transaction that begins after a confirmation must find the new stamp.
-        afterStep.run();
+        listener.stepped();
         sends.forEach(Runnable::run);
         return result;
     }
@@ -208,6 +239,9 @@ final class Subscriber {
     private Runnable leaving(Subscribe unsubscription) {
         var done = new CompletableFuture<Boolean>();
         left = CompletableFuture.allOf(left, done);
-        return () -> connection.write(unsubscription).whenComplete((reply, failure) -> done.complete(true));
+        return () -> connection
+                .write(unsubscription)
+                .thenCompose(reply -> listener.left())
+                .whenComplete((reply, failure) -> done.complete(true));
     }
 }

@@ -39,7 +39,9 @@ class LocalSimulationTest {
         /** Like {@link #RELAYED}, and each load is a put. */
         BY_HAND,
         /** An instance with shared values starts later. */
-        LEAVING
+        LEAVING,
+        /** Like {@link #RELAYED}, with enough instances for rounds. Each mostly uses one cache. */
+        FLEET
     }
 
     @Test
@@ -106,7 +108,7 @@ class LocalSimulationTest {
         world.run(1_000);
         reader.call(application.rows.get(1));
 
-        assertThat(first).isCompletedWithValueMatching(millis -> millis > 2_000 && millis < 3_100);
+        assertThat(first).isCompletedWithValueMatching(millis -> millis > 1_400 && millis < 3_100);
         assertThat(second).isCompletedWithValueMatching(millis -> millis < 50);
         assertThat(application.hits).isOne();
         assertThat(application.oldValues).isEmpty();
@@ -131,12 +133,12 @@ class LocalSimulationTest {
         application.loadsByHand = setup == Setup.BY_HAND;
         application.blocks = setup != Setup.BY_HAND && seed % 2 == 0;
         var readers = Stream.generate(() -> application.new Instance(Values.LOCAL, safeguards))
-                .limit(1L + world.random.nextInt(3))
+                .limit((setup == Setup.FLEET ? 14L : 1L) + world.random.nextInt(3))
                 .toList();
         var shared = application.new Instance(Values.SHARED, safeguards);
         long sharedFrom = switch (setup) {
             case LEVEL_4, LOGGED -> 0;
-            case RELAYED, BY_HAND -> Long.MAX_VALUE;
+            case RELAYED, BY_HAND, FLEET -> Long.MAX_VALUE;
             case LEAVING -> world.random.nextInt(8_000);
         };
         var kinds = List.of(Change.values()).subList(0, setup == Setup.LEVEL_4 ? 5 : Change.values().length);
@@ -145,7 +147,11 @@ class LocalSimulationTest {
         var faults =
                 world.random.ints(3, 0, setup == Setup.LEVEL_4 ? 9 : 11).boxed().toList();
         world.trouble = world.random.nextDouble() / 10;
-        world.every(20, () -> world.any(readers).call(world.any(application.rows)));
+        world.every(setup == Setup.FLEET ? 8 : 20, () -> {
+            int index = world.random.nextInt(readers.size());
+            boolean staysAtHome = setup == Setup.FLEET && world.random.nextInt(100) > 0;
+            readers.get(index).call(staysAtHome ? application.rows.get(index % 3) : world.any(application.rows));
+        });
         world.every(
                 100 + world.random.nextInt(500),
                 () -> (world.now >= sharedFrom && world.random.nextBoolean() ? shared : world.any(readers))

@@ -32,6 +32,7 @@ final class SimulatedApplication {
     final List<String> oldValues = new ArrayList<>();
     final SimulatedMembers members;
     long hits;
+    long loads;
 
     private final World world;
 
@@ -54,6 +55,12 @@ final class SimulatedApplication {
 
         String cache() {
             return cache;
+        }
+
+        /** Changes the row without an eviction. The change counts after some time. */
+        Runnable commitLate() {
+            long late = ++version;
+            return () -> floor = Math.max(floor, late);
         }
 
         long version() {
@@ -115,6 +122,7 @@ final class SimulatedApplication {
 
     final class Instance {
         final SimulatedConnection connection = new SimulatedConnection(world, members);
+
         private final ConcordCaches manager;
         private final Values values;
         private final Map<String, CachedResults> open = new HashMap<>();
@@ -197,6 +205,7 @@ final class SimulatedApplication {
         private CompletionStage<Object> load(Row row, long stamp) {
             long version = row.version;
             var value = new CompletableFuture<Object>();
+            loads++;
             lastLoads.put(row, new Load(stamp, value));
             connection.later(
                     world.random.nextInt(world.random.nextDouble() < 2 * world.trouble ? 4_000 : 30),

@@ -19,6 +19,7 @@ import io.concord.transport.StampLine;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
 import io.concord.transport.runtime.Timer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ final class SimulatedConnection implements StoreConnection, Timer {
     long deafUntil;
 
     long slowUntil;
+    Duration timeout = Duration.ofMillis(TIMEOUT_MILLIS);
 
     /** Until then, the instance reaches only the follower, which is cut off from the leader. */
     long inMinorityUntil;
@@ -263,6 +265,11 @@ final class SimulatedConnection implements StoreConnection, Timer {
     @Override
     public long stamp() {
         return line.newest(stamp);
+    }
+
+    @Override
+    public Duration timeout() {
+        return timeout;
     }
 
     @Override

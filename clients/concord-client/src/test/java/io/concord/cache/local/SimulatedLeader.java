@@ -9,6 +9,7 @@ import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOperation.Notify;
 import io.concord.core.protocol.batch.BatchOperation.ToLeader;
 import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
+import io.concord.core.relay.HeldRequest;
 import io.concord.core.relay.NoticeBoard;
 import io.concord.core.state.Dismissals.Heard;
 import io.concord.core.state.Subscriptions;
@@ -24,6 +25,7 @@ final class SimulatedLeader {
     private final NoticeBoard board;
     private final Set<Long> numbersOfEnds = new HashSet<>();
     private Subscriptions view;
+    private long alarmMillis;
 
     SimulatedLeader(World world, SimulatedMembers members, long term, Subscriptions view) {
         this.world = world;
@@ -34,11 +36,20 @@ final class SimulatedLeader {
 
     void advance(Subscriptions next) {
         view = next;
-        board.advance(next);
+        board.advance(next, world.now);
     }
 
     void pulse() {
         noteEnds(() -> board.pulse(world.now));
+    }
+
+    void resume() {
+        board.takeEnded(world.now).forEach(HeldRequest::resume);
+        long due = board.nextRoundMillis();
+        if (due != Long.MAX_VALUE && due != alarmMillis) {
+            alarmMillis = due;
+            world.after(due - world.now, this::resume);
+        }
     }
 
     private void noteEnds(Runnable step) {
@@ -67,7 +78,10 @@ final class SimulatedLeader {
             board.served(world.now);
             ended.run();
         } else {
-            members.await(() -> board.hasChanges(listen, view), ended, ended);
+            members.polls++;
+            board.poll(listen, SimulatedMembers.AUTHOR, world.now + world.random.nextLong(SimulatedMembers.WAIT_MILLIS))
+                    .resumed()
+                    .thenRun(ended);
         }
         members.wake();
     }
@@ -87,16 +101,27 @@ final class SimulatedLeader {
         noteEnds(() -> board.post(
                 new Notify(request.listen(), request.term(), List.of(), request.ends(), false),
                 SimulatedMembers.AUTHOR,
-                world.now));
-        var posted = board.post(request, SimulatedMembers.AUTHOR, world.now).orElseThrow();
+                world.now,
+                0));
+        members.announcements += request.awaits() ? 0 : request.notices().size();
+        var posted = board.post(request, SimulatedMembers.AUTHOR, world.now, SimulatedMembers.WAIT_MILLIS + 900)
+                .orElseThrow();
         if (world.has(Bug.END_BEFORE_COMMIT)) {
             var announced = request.notices().stream().map(Notice::announcement).toList();
             board.post(
                     new Notify(request.listen(), request.term(), List.of(), announced, false),
                     SimulatedMembers.AUTHOR,
-                    world.now);
+                    world.now,
+                    0);
         }
-        members.await(() -> board.isConfirmed(posted) || world.has(Bug.NO_WAIT_FOR_CONFIRMATION), ended, () -> {});
+        if (world.has(Bug.NO_WAIT_FOR_CONFIRMATION)) {
+            ended.run();
+        }
+        posted.resumed().thenAccept(isConfirmed -> {
+            if (isConfirmed) {
+                ended.run();
+            }
+        });
     }
 
     private long number() {

@@ -49,6 +49,8 @@ final class SimulatedMembers {
 
     long commands;
     long notices;
+    long polls;
+    long announcements;
     Consumer<Operation> onCommit = operation -> {};
 
     private final World world;
@@ -77,7 +79,7 @@ final class SimulatedMembers {
         leader.view = keyspace.view();
         elect();
         world.every(Dismissals.INTERVAL_MILLIS, () -> {
-            present().pulse();
+            leaders.forEach(SimulatedLeader::pulse);
             dismissals
                     .next(leader.view, id -> present().withNotices(id, leader.heard(id)), world.now, 0)
                     .ifPresent(this::propose);
@@ -278,5 +280,6 @@ final class SimulatedMembers {
             follower.view = leader.view;
         }
         waits.removeIf(BooleanSupplier::getAsBoolean);
+        leaders.forEach(SimulatedLeader::resume);
     }
 }

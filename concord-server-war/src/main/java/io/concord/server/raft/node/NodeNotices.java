@@ -7,8 +7,10 @@ import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOperation.Notify;
 import io.concord.core.protocol.batch.BatchOperation.ToLeader;
 import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.core.relay.HeldRequest;
 import io.concord.core.relay.NoticeBoard;
 import io.concord.core.state.Dismissals;
+import io.concord.core.state.KeyspaceView;
 import io.concord.server.raft.member.RaftMember;
 import io.concord.server.raft.peers.PeerMessage;
 import io.concord.server.raft.peers.RelayExchange;
@@ -26,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,22 +42,34 @@ final class NodeNotices implements NoticeForwarder {
 
     private static final long RETRY_MILLIS = 10;
 
+    private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Several threads share the answers of a larger round. */
+    private static final int ANSWERS_PER_THREAD = 256;
+
     private final RaftMember member;
     private final ReplicatedLog log;
     private final RelayExchange exchange;
-    private final Waits readers;
-    private final Waits writers;
+    private final Executor answers;
+    private final Waits recovering;
+    private final AtomicLong alarmMillis = new AtomicLong(Long.MAX_VALUE);
     private volatile @Nullable NoticeBoard board;
-    private long stamp;
+
+    /** The barrier that the heartbeats since the last pulse share; null if there are none. Guarded by this. */
+    private @Nullable CompletableFuture<KeyspaceView> nextBarrier;
 
     NodeNotices(RaftMember member, ReplicatedLog log, Executor answers) {
         this.member = member;
         this.log = log;
         this.exchange = new RelayExchange(member.peers(), answers);
-        this.readers = new Waits(log, answers);
-        this.writers = new Waits(log, answers);
+        this.answers = answers;
+        this.recovering = new Waits(log, answers);
         log.onApplied(this::follow);
-        log.onStopped(exchange::abandon);
+        log.onStopped(() -> {
+            exchange.abandon();
+            close(board);
+            startBarrier();
+        });
         member.onLeadershipChange(status -> {
             follow();
             exchange.abandon();
@@ -71,13 +86,39 @@ final class NodeNotices implements NoticeForwarder {
         } else if (before == null || before.term() != status.term()) {
             board = new NoticeBoard(status.term(), view.subscriptions(), nowMillis());
         } else {
-            before.advance(view.subscriptions());
+            before.advance(view.subscriptions(), nowMillis());
+            resume(before, answers);
         }
-        if (board != before || view.stamp() != stamp) {
-            stamp = view.stamp();
-            readers.check();
+        if (board != before) {
+            close(before);
         }
-        writers.check();
+    }
+
+    private void close(@Nullable NoticeBoard led) {
+        if (led != null) {
+            led.close();
+            resume(led, answers);
+            recovering.check();
+        }
+    }
+
+    /** Continues the requests that the board holds no longer. */
+    private void resume(NoticeBoard led, Executor first) {
+        long now = nowMillis();
+        var ended = led.takeEnded(now);
+        long due = led.nextRoundMillis();
+        if (due < alarmMillis.get() && due - now < Dismissals.INTERVAL_MILLIS) {
+            alarmMillis.set(due);
+            CompletableFuture.delayedExecutor(due - now, TimeUnit.MILLISECONDS, answers)
+                    .execute(() -> {
+                        alarmMillis.compareAndSet(due, Long.MAX_VALUE);
+                        resume(led, Runnable::run);
+                    });
+        }
+        for (int end = ended.size(); end > 0; end -= ANSWERS_PER_THREAD) {
+            var share = ended.subList(Math.max(0, end - ANSWERS_PER_THREAD), end);
+            (end <= ANSWERS_PER_THREAD ? first : answers).execute(() -> share.forEach(HeldRequest::resume));
+        }
     }
 
     /** Called periodically. */
@@ -85,7 +126,29 @@ final class NodeNotices implements NoticeForwarder {
         var led = board;
         if (led != null) {
             led.pulse(nowMillis());
-            readers.check();
+            resume(led, answers);
+            recovering.check();
+        }
+        startBarrier();
+    }
+
+    private synchronized CompletionStage<KeyspaceView> nextBarrier() {
+        if (nextBarrier == null) {
+            nextBarrier = new CompletableFuture<>();
+        }
+        return nextBarrier;
+    }
+
+    private void startBarrier() {
+        CompletableFuture<KeyspaceView> shared;
+        synchronized (this) {
+            shared = nextBarrier;
+            nextBarrier = null;
+        }
+        if (shared != null) {
+            log.linearizableView(Deadline.in(HEARTBEAT_TIMEOUT))
+                    .handle((view, failure) ->
+                            failure == null ? shared.complete(view) : shared.completeExceptionally(failure));
         }
     }
 
@@ -156,22 +219,19 @@ final class NodeNotices implements NoticeForwarder {
         }
         var listen = request.listen();
         if (led.heard(listen, author, nowMillis())) {
-            readers.check();
+            recovering.check();
         }
-        writers.checkHere();
         CompletionStage<Boolean> leads;
         if (request instanceof Notify notify) {
             leads = post(led, author, notify, deadline);
         } else if (listen.renews()) {
-            leads = renew(led, listen, deadline);
+            leads = renew(led, author, listen, deadline);
         } else {
-            readers.requireRoom("a notice");
-            leads = readers.until(
-                            () -> board != led
-                                    || led.hasChanges(listen, log.localView().subscriptions()),
-                            deadline.remainingMillis() / 2)
+            leads = led.poll(listen, author, nowMillis() + deadline.remainingMillis() * 2 / 3)
+                    .resumed()
                     .thenApply(hasChanges -> true);
         }
+        resume(led, Runnable::run);
         return leads.thenApply(still -> still && board == led
                 ? Optional.of(led.answer(listen, author, log.localView().subscriptions()))
                 : Optional.empty());
@@ -181,29 +241,31 @@ final class NodeNotices implements NoticeForwarder {
         if (request.term() != led.term()) {
             return CompletableFuture.completedFuture(true);
         }
-        var posted = led.post(request, author, nowMillis());
-        readers.checkHere();
-        var awaited = posted.orElseThrow(
-                () -> UnavailableException.overloaded("the leader has too many open announcements; retry soon"));
-        return writers.until(() -> board != led || led.isConfirmed(awaited), deadline.remainingMillis())
-                .thenApply(ended -> {
-                    if (!ended) {
-                        throw new IndeterminateException(BatchOutcome.Failed.UNCONFIRMED + "; send the notice again");
-                    }
-                    return true;
-                });
+        var held = led.post(request, author, nowMillis(), deadline.remainingMillis() - 2 * Dismissals.INTERVAL_MILLIS);
+        if (held.isEmpty()) {
+            return CompletableFuture.failedFuture(
+                    UnavailableException.overloaded("the leader has too many open announcements; retry soon"));
+        }
+        return held.get().resumed().thenApply(isConfirmed -> {
+            if (!isConfirmed && board == led) {
+                throw new IndeterminateException(BatchOutcome.Failed.UNCONFIRMED + "; send the notice again");
+            }
+            return true;
+        });
     }
 
     /** The barrier also succeeds on a follower, so the term counts only if this member still leads in it afterwards. */
-    private CompletionStage<Boolean> renew(NoticeBoard led, Listen request, Deadline deadline) {
-        return log.linearizableView(deadline).thenCompose(view -> {
+    private CompletionStage<Boolean> renew(NoticeBoard led, Author author, Listen request, Deadline deadline) {
+        var barrier = led.isHeartbeat(request) ? nextBarrier() : log.linearizableView(deadline);
+        return barrier.thenCompose(view -> {
             var status = member.status();
             if (!status.leads() || status.term() != led.term()) {
                 return CompletableFuture.completedFuture(false);
             }
             led.served(nowMillis());
-            return readers.until(
-                            () -> board != led || !led.awaitsOthers(request),
+            return recovering
+                    .until(
+                            () -> board != led || !led.awaitsOthers(request, author),
                             Math.min(RECOVERY_WAIT_MILLIS, deadline.remainingMillis() / 2))
                     .thenApply(isOver -> true);
         });

@@ -95,6 +95,7 @@ public final class NodeSubscribers {
             ledTerm = status.term();
             dismissals = new Dismissals();
         }
+        confirmations.setLeads(status.leads());
         notices.pulse();
         var view = log.localView();
         var due = dismissals.next(
@@ -129,7 +130,7 @@ public final class NodeSubscribers {
 
     /** Records a subscriber that has delayed a notice. Only the leader sees that. */
     synchronized void delayed(long id) {
-        log.localView().subscriptions().find(id).ifPresent(subscriber -> delays.add(subscriber, System.nanoTime()));
+        delays.addSuspended(id, System.nanoTime());
     }
 
     /** As the leader, repeats all confirmations for members that cannot reach each other. Called periodically. */
@@ -160,6 +161,9 @@ public final class NodeSubscribers {
     private void noteLate(List<Subscriber> subscribers) {
         var late = new HashSet<Long>();
         for (var subscriber : subscribers) {
+            if (subscriber.suspended()) {
+                delays.noteSuspended(subscriber);
+            }
             if (dismissals.owingMillis(subscriber.id()) >= Confirmations.BATCH_WAIT_MILLIS) {
                 late.add(subscriber.id());
                 if (subscriber.suspended() && delays.add(subscriber, System.nanoTime())) {

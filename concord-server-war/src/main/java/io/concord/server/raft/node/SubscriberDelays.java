@@ -21,6 +21,9 @@ final class SubscriberDelays {
 
     private final Map<Long, Delay> delays = new LinkedHashMap<>();
     private final List<Long> unshared = new ArrayList<>();
+    /** The leader names a subscriber only after its removal. */
+    private final Map<Long, Subscriber> suspended = new LinkedHashMap<>();
+
     private long calmNanos;
 
     SubscriberDelays(long nowNanos) {
@@ -31,6 +34,21 @@ final class SubscriberDelays {
     void outage(long sinceNanos, long nowNanos) {
         delays.values().removeIf(delay -> sinceNanos - delay.nanoTime() < BEFORE_OUTAGE_NANOS);
         calmNanos = nowNanos + AFTER_OUTAGE_NANOS;
+    }
+
+    void noteSuspended(Subscriber subscriber) {
+        suspended.put(subscriber.id(), subscriber);
+        if (suspended.size() > DELAYS_MAX) {
+            suspended.remove(suspended.keySet().iterator().next());
+        }
+    }
+
+    /** Adds one of the last suspended subscribers. */
+    void addSuspended(long id, long nowNanos) {
+        var subscriber = suspended.get(id);
+        if (subscriber != null) {
+            add(subscriber, nowNanos);
+        }
     }
 
     /** Returns whether the delay counts, and is new. */

@@ -21,6 +21,9 @@ public record Invalidated(long all, List<Slot> slots, long maxAgeMillis) {
     /** The fingerprint that is invalidated when a cache becomes relayed, and when that ends. */
     public static final int MODE_SET = 3;
 
+    /** The fingerprint that has the stamp {@code all} if no client has asked for that clear. Older servers never send it. */
+    public static final int PRECAUTION = 4;
+
     public Invalidated {
         slots = List.copyOf(slots);
     }
@@ -63,5 +66,10 @@ public record Invalidated(long all, List<Slot> slots, long maxAgeMillis) {
 
     public boolean isClosed() {
         return all == CLOSED;
+    }
+
+    /** Returns whether all keys are invalidated only because an eviction may have been lost. */
+    public boolean isPrecaution() {
+        return all != 0 && slots.contains(new Slot(PRECAUTION, all));
     }
 }

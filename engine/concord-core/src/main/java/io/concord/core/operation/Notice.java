@@ -8,7 +8,7 @@ import java.util.List;
  *
  * <p>An <i>announcement</i> precedes a commit. Instances store none of its keys until it ends, and then drop them again.
  *
- * @param announcement the writer's number for an announcement; {@link #PLAIN} for any other notice
+ * @param announcement the writer's number for an announcement, negative if that {@linkplain #isShared is shared}; {@link #PLAIN} for any other notice
  * @param onCrash of an announcement: the leader evicts these only if the writer dies before the end
  */
 public record Notice(long announcement, List<Part> evicted, List<Part> onCrash) {
@@ -20,6 +20,11 @@ public record Notice(long announcement, List<Part> evicted, List<Part> onCrash) 
     public Notice {
         evicted = List.copyOf(evicted);
         onCrash = List.copyOf(onCrash);
+    }
+
+    /** Returns whether a busy writer keeps this announcement open for all its transactions, so that it says nothing about a commit under way. */
+    public boolean isShared() {
+        return announcement < PLAIN;
     }
 
     /**

@@ -78,12 +78,15 @@ final class Journal {
      * @param caches ascending
      */
     Map<Namespace, Invalidated> after(long seen, Writer reader, List<Namespace> caches) {
+        if (seen >= number) {
+            return Map.of();
+        }
         var found = new HashMap<Namespace, Keys>();
         if (seen < newestForgotten) {
             for (var cache : caches) {
                 long last = forgotten.getOrDefault(cache, 0L);
                 if (last > seen) {
-                    found.computeIfAbsent(cache, first -> new Keys()).all = last;
+                    found.computeIfAbsent(cache, first -> new Keys()).clearAsPrecaution(last);
                 }
             }
         }
@@ -95,8 +98,13 @@ final class Journal {
             }
             for (var part : reader.equals(entry.writer()) ? List.<Notice.Part>of() : entry.parts()) {
                 if (Collections.binarySearch(caches, part.namespace()) >= 0) {
-                    slotsLeft -= found.computeIfAbsent(part.namespace(), first -> new Keys())
-                            .add(part, entry.number(), slotsLeft);
+                    var keys = found.computeIfAbsent(part.namespace(), first -> new Keys());
+                    if (part.isClear()
+                            ? entry.writer() == null
+                            : part.fingerprints().size() > slotsLeft) {
+                        keys.clearAsPrecaution(entry.number());
+                    }
+                    slotsLeft -= keys.add(part, entry.number(), slotsLeft);
                 }
             }
         }
@@ -109,6 +117,15 @@ final class Journal {
     static final class Keys {
         private final List<Invalidated.Slot> slots = new ArrayList<>();
         private long all;
+
+        /** Adds a clear that no application has asked for. */
+        Keys clearAsPrecaution(long number) {
+            if (number > all) {
+                all = number;
+                slots.add(new Invalidated.Slot(Invalidated.PRECAUTION, number));
+            }
+            return this;
+        }
 
         /** Returns the number of added slots. A part that needs more than are left counts as a clear. */
         int add(Notice.Part part, long number, int slotsLeft) {

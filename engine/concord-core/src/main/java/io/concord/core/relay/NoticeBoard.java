@@ -10,24 +10,21 @@ import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOperation.Notify;
 import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
-import io.concord.core.relay.OpenAnnouncements.Life;
 import io.concord.core.state.Dismissals;
 import io.concord.core.state.Subscriber;
 import io.concord.core.state.Subscriptions;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's memory for one term. It numbers the notices, tells each client those that it has not seen, and knows when a writer
- * may be answered. It has no thread and no clock; times are monotonic milliseconds. Thread-safe.
+ * may be answered. It has no thread and no clock; times are monotonic milliseconds. Each event can end held requests, so
+ * {@link #takeEnded} must follow it. Thread-safe.
  *
  * <p>A deposed leader can go on without harm. A writer sends a notice only if it knows that the term was current after its commit,
  * and subscribers that know a later term confirm nothing here.
@@ -36,39 +33,33 @@ public final class NoticeBoard {
     /** Without a renewal or a pulse for this long, writers may have given up evictions. */
     private static final long OUTAGE_MILLIS = 1_200;
 
+    /** A renewal that follows the last one by about half a second is a heartbeat. */
+    private static final long HEARTBEAT_MILLIS_MIN = 450;
+
+    private static final long HEARTBEAT_MILLIS_MAX = 700;
+
+    /** The id of the recovery that only a {@linkplain #returned returned} writer sees. It is below all others. */
+    private static final long OWN_RECOVERY = 1;
+
     private final long term;
     private final Journal journal;
     private final OpenAnnouncements announcements = new OpenAnnouncements();
-    private final Map<Long, Reader> readers = new HashMap<>();
+    private final Readers readers;
+    /** The writers that counted as dead. With a lease they would trust their announcements, so they get none until those are confirmed again. */
+    private final Map<Writer, Posted> returned = new HashMap<>();
+
     private Subscriptions led;
     private @Nullable Recovery recovery;
 
-    /** The number of the last change of the recovery's id. */
-    private long recoveryNumber;
-
     private long pulsedMillis;
     private long servedMillis;
-
-    private static final class Reader {
-        long confirmed;
-
-        /** The number of the last notice for this subscriber. */
-        long due;
-
-        final Lag lag = new Lag();
-    }
-
-    /** The notices of one request, and the subscribers that have not confirmed them. */
-    public static final class Posted {
-        private final Queue<Long> awaited = new ArrayDeque<>();
-        private long number;
-    }
 
     /** Begins a term. The view must contain all entries of earlier terms. */
     public NoticeBoard(long term, Subscriptions view, long nowMillis) {
         this.term = term;
         this.led = view;
         this.journal = new Journal(view.caches());
+        this.readers = new Readers(term, view, nowMillis);
         this.pulsedMillis = nowMillis;
         this.servedMillis = nowMillis;
         beginRecovery(nowMillis);
@@ -79,32 +70,26 @@ public final class NoticeBoard {
     }
 
     /** Takes a view that has no entry of a later term. A writer must not learn from such an entry that a subscriber has left. */
-    public synchronized void advance(Subscriptions view) {
+    public synchronized void advance(Subscriptions view, long nowMillis) {
         led = view;
+        readers.advance(view, nowMillis);
     }
 
     /** Runs the timers. Call it as often as {@link Dismissals#next}. */
     public synchronized void pulse(long nowMillis) {
         noticeOutage(nowMillis);
         // A single silent subscriber is no outage: it has probably died.
-        if (led.all().stream().filter(Subscriber::relayed).count() < 2) {
+        if (readers.all().size() < 2) {
             servedMillis = nowMillis;
         }
-        readers.keySet().removeIf(id -> led.find(id).isEmpty());
+        readers.expire(nowMillis);
+        returned.values().removeIf(posted -> posted.awaited() == null);
         journal.retain(led::isOpen);
-        if (!announcements.isEmpty()) {
-            relay(null, announcements.due(lives(), nowMillis));
-        }
         if (recovery != null) {
-            relay(null, recovery.giveUp(nowMillis));
+            relay(null, recovery.giveUp(nowMillis), nowMillis);
             endRecoveryIfOver();
         }
-    }
-
-    private Function<Writer, Life> lives() {
-        var lives = new HashMap<Writer, Life>();
-        led.all().forEach(one -> lives.put(Writer.of(one), one.suspended() ? Life.SUSPENDED : Life.ACTIVE));
-        return writer -> lives.getOrDefault(writer, Life.GONE);
+        relay(null, announcements.due(writer -> recovery != null && recovery.awaits(writer), nowMillis), nowMillis);
     }
 
     private void noticeOutage(long nowMillis) {
@@ -123,31 +108,47 @@ public final class NoticeBoard {
         led.all().stream().filter(Subscriber::relayed).forEach(begun::await);
         if (!begun.isOver()) {
             recovery = begun;
-            recoveryNumber = journal.add(null, List.of());
+            readers.broadcast(journal.add(null, List.of()));
         }
     }
 
     private void endRecoveryIfOver() {
         if (recovery != null && recovery.isOver()) {
             recovery = null;
-            recoveryNumber = journal.add(null, List.of());
+            readers.broadcast(journal.add(null, List.of()));
         }
     }
 
-    /** Records the confirmation and the report in a request. Returns whether that has ended a recovery. */
+    /** Records the confirmation and the report in a request. Returns whether that has ended the recovery of a cache. */
     public synchronized boolean heard(Listen request, Author author, long nowMillis) {
-        if (led.find(request, author).isPresent()) {
-            var reader = reader(request.subscriber());
-            reader.confirmed =
-                    Math.max(reader.confirmed, Math.min(request.seen().numberIn(term), journal.number()));
-            reader.lag.confirmed(reader.confirmed, nowMillis);
+        var client = new Writer(author, request.client());
+        var reader = readers.find(request.subscriber(), client);
+        if (reader != null) {
+            readers.confirm(reader, Math.min(request.seen().numberIn(term), journal.number()), nowMillis);
+            if (request.renews() && !reader.subscriber.suspended()) {
+                reader.renewalGapMillis = nowMillis - reader.renewedMillis;
+                reader.renewedMillis = Math.max(reader.renewedMillis, nowMillis);
+            }
         }
-        if (recovery == null) {
-            return false;
+        var blocked = announcements.heard(client, nowMillis);
+        if (!blocked.isEmpty()) {
+            returned.put(client, relay(client, blocked, nowMillis));
         }
-        recovery.heard(new Writer(author, request.client()), request.delivered());
+        boolean hasFreed = recovery != null && recovery.heard(client, request.delivered());
         endRecoveryIfOver();
-        return recovery == null;
+        return hasFreed;
+    }
+
+    /** Returns whether a renewal that was just heard may wait for those of other subscribers: they are many, and probably no call waits for it. */
+    public synchronized boolean isHeartbeat(Listen request) {
+        var reader = readers.find(request.subscriber());
+        return reader != null
+                && recovery == null
+                && readers.all().size() >= Rounds.READERS_MIN
+                && !reader.subscriber.suspended()
+                && request.seen().stamp() >= led.stamp()
+                && reader.renewalGapMillis >= HEARTBEAT_MILLIS_MIN
+                && reader.renewalGapMillis <= HEARTBEAT_MILLIS_MAX;
     }
 
     /** Notes that a majority has just confirmed the term for a client's request. Call it before that request's answer. */
@@ -156,88 +157,81 @@ public final class NoticeBoard {
         servedMillis = nowMillis;
         if (recovery != null && !recovery.isReached()) {
             recovery.reached(nowMillis);
-            recoveryNumber = journal.add(null, List.of());
+            readers.broadcast(journal.add(null, List.of()));
         }
     }
 
-    /** Returns whether the client has done its part of a recovery that is still going on. */
-    public synchronized boolean awaitsOthers(Listen request) {
-        return recovery != null && recovery.id() == request.delivered();
+    /** Returns whether the client has done its part of a recovery that still holds it back. */
+    public synchronized boolean awaitsOthers(Listen request, Author author) {
+        return recovery != null
+                && recovery.id() == request.delivered()
+                && recovery.holds(new Writer(author, request.client()));
     }
 
-    /** Records the ends and the notices of a request. Empty if too many announcements are open. */
-    public synchronized Optional<Posted> post(Notify request, Author author, long nowMillis) {
+    /** Records the ends and the notices of a request, and holds it until they are confirmed. Empty if too many announcements are open. */
+    public synchronized Optional<HeldRequest> post(Notify request, Author author, long nowMillis, long waitMillis) {
         var writer = new Writer(author, request.listen().client());
-        request.ends().forEach(end -> relay(writer, announcements.end(writer, end)));
+        var ended = new ArrayList<Notice.Part>();
+        request.ends().forEach(end -> ended.addAll(announcements.end(writer, end)));
+        relay(writer, ended, nowMillis);
         if (!announcements.hasRoomFor(request.notices())) {
             return Optional.empty();
         }
-        var posted = new Posted();
+        var all = new ArrayList<Notice.Part>();
         for (var notice : request.notices()) {
-            var parts = notice.evicted().stream()
-                    .filter(part -> led.isOpen(part.namespace()))
-                    .toList();
-            var concerned = relay(writer, parts);
-            if (request.awaits()) {
-                posted.awaited.addAll(concerned);
-                concerned.forEach(id -> reader(id).lag.awaited(journal.number(), nowMillis));
+            var parts = new ArrayList<>(notice.evicted());
+            parts.removeIf(part -> !led.isOpen(part.namespace()));
+            if (all.addAll(parts)) {
+                journal.add(writer, parts);
             }
             if (notice.announcement() != Notice.PLAIN) {
-                announcements.add(writer, notice, journal.number(), lives().apply(writer), nowMillis);
+                announcements.add(writer, notice, journal.number(), nowMillis);
             }
         }
-        posted.number = journal.number();
-        return Optional.of(posted);
-    }
-
-    /** Returns the subscribers that must confirm. One that adds a cache later asks for its notices before it uses the cache. */
-    private List<Long> relay(@Nullable Writer writer, List<Notice.Part> parts) {
-        var concerned = new ArrayList<Long>();
-        if (!parts.isEmpty()) {
-            long number = journal.add(writer, parts);
-            for (var subscriber : led.all()) {
-                if (subscriber.relayed()
-                        && hasAny(subscriber, parts)
-                        && !Writer.of(subscriber).equals(writer)) {
-                    reader(subscriber.id()).due = number;
-                    concerned.add(subscriber.id());
-                }
-            }
+        var posted = readers.post(writer, all, journal.number(), nowMillis);
+        var held = new HeldRequest(nowMillis + waitMillis);
+        if (request.awaits()) {
+            readers.hold(posted, held);
+        } else {
+            held.met().resume();
         }
-        return concerned;
+        return Optional.of(held);
     }
 
-    private static boolean hasAny(Subscriber subscriber, List<Notice.Part> parts) {
-        for (var part : parts) {
-            if (subscriber.has(part.namespace())) {
-                return true;
-            }
-        }
-        return false;
+    private Posted relay(@Nullable Writer writer, List<Notice.Part> parts, long nowMillis) {
+        return readers.post(writer, parts, parts.isEmpty() ? 0 : journal.add(writer, parts), nowMillis);
     }
 
-    private Reader reader(long id) {
-        return readers.computeIfAbsent(id, first -> new Reader());
+    /** Holds a poll until its subscriber has something to learn. */
+    public synchronized HeldRequest poll(Listen request, Author author, long untilMillis) {
+        var held = new HeldRequest(untilMillis);
+        readers.hold(
+                readers.find(request.subscriber(), new Writer(author, request.client())),
+                new Reader.Poll(request.seen(), held));
+        return held;
     }
 
-    /** Returns whether the writer may be answered. */
-    public synchronized boolean isConfirmed(Posted posted) {
-        for (var id = posted.awaited.peek(); id != null; id = posted.awaited.peek()) {
-            var reader = readers.get(id);
-            if (reader != null
-                    && reader.confirmed < posted.number
-                    && led.find(id).isPresent()) {
-                return false;
-            }
-            posted.awaited.remove();
-        }
-        return true;
+    /** Returns the requests that the caller must {@linkplain HeldRequest#resume resume}. */
+    public synchronized List<HeldRequest> takeEnded(long nowMillis) {
+        return readers.takeEnded(nowMillis);
+    }
+
+    /** Returns when {@link #takeEnded} has more requests without an event; {@link Long#MAX_VALUE} for never. */
+    public synchronized long nextRoundMillis() {
+        return readers.nextRoundMillis();
+    }
+
+    /** Holds no request any more. */
+    public synchronized void close() {
+        readers.close();
     }
 
     /** Returns the usual time that writers have lately waited for each subscriber, if they have done so often enough. */
     public synchronized Map<Long, Long> lagsMillis(long nowMillis) {
         var lags = new HashMap<Long, Long>();
-        readers.forEach((id, reader) -> reader.lag.medianMillis(nowMillis).ifPresent(lag -> lags.put(id, lag)));
+        for (var reader : readers.all()) {
+            reader.lag.medianMillis(nowMillis).ifPresent(lag -> lags.put(reader.subscriber.id(), lag));
+        }
         return lags;
     }
 
@@ -248,21 +242,15 @@ public final class NoticeBoard {
 
     /** Adds the notices that a subscriber has confirmed and owes. */
     public synchronized Dismissals.Heard withNotices(long subscriber, Dismissals.Heard heard) {
-        var reader = readers.get(subscriber);
+        var reader = readers.find(subscriber);
         return reader == null
                 ? heard
-                : new Dismissals.Heard(heard.stamp(), heard.count(), reader.confirmed, reader.due);
-    }
-
-    /** Returns whether a waiting request must be answered. */
-    public synchronized boolean hasChanges(Listen request, Subscriptions view) {
-        var reader = readers.get(request.subscriber());
-        long due = Math.max(Journal.EARLIER, Math.max(recoveryNumber, reader == null ? 0 : reader.due));
-        return due > request.seen().numberIn(term)
-                || view.find(request.subscriber())
-                        .filter(subscriber ->
-                                view.newestStamp(subscriber, request.seen().stamp()) > 0)
-                        .isPresent();
+                : new Dismissals.Heard(
+                        heard.stamp(),
+                        heard.count(),
+                        reader.confirmed,
+                        reader.due,
+                        reader.isOver && !announcements.hasAnyOf(reader.client));
     }
 
     /** Answers a request, with the newest view of this member. */
@@ -275,7 +263,8 @@ public final class NoticeBoard {
         // Each notice of an earlier leader has waited for an active subscriber, or its writer sends it again.
         long seen = Math.max(request.seen().numberIn(term), isActive ? Journal.EARLIER : 0);
         var reader = new Writer(author, request.client());
-        var noticed = journal.after(seen, reader, caches);
+        long recoveryId = recoveryOf(reader, caches, isActive && request.renews());
+        var noticed = withClears(journal.after(seen, reader, caches), reader, named);
         var listed = new TreeSet<>(named);
         listed.addAll(noticed.keySet());
         subscriber.ifPresent(
@@ -296,8 +285,41 @@ public final class NoticeBoard {
                 view.revision(),
                 new Position(view.stamp(), term, journal.number()),
                 isActive,
-                recovery == null ? 0 : recovery.id(),
+                recoveryId,
                 news,
                 view.tags(request.seen().stamp()));
+    }
+
+    /** Returns the id of the recovery that holds a client back, or 0. Each change gets a number, by which the client orders the answers. */
+    private long recoveryOf(Writer writer, List<Namespace> caches, boolean asksForLease) {
+        if (recovery != null) {
+            var client = recovery.uses(writer, caches);
+            if (client.wasHeld != recovery.holds(writer)) {
+                client.wasHeld = !client.wasHeld;
+                journal.add(null, List.of());
+            }
+            if (client.wasHeld) {
+                return recovery.id();
+            }
+            client.hasHadLease |= asksForLease;
+        }
+        return !returned.isEmpty() && returned.containsKey(writer) ? OWN_RECOVERY : 0;
+    }
+
+    /** A client with a lease would answer at once from a cache that it adds, although the recovery may still bring evictions for that cache. */
+    private Map<Namespace, Invalidated> withClears(
+            Map<Namespace, Invalidated> noticed, Writer client, List<Namespace> added) {
+        if (recovery == null || !recovery.uses(client, added).hasHadLease) {
+            return noticed;
+        }
+        var all = new HashMap<>(noticed);
+        for (var cache : added.stream().filter(recovery::holds).toList()) {
+            all.put(
+                    cache,
+                    new Journal.Keys()
+                            .clearAsPrecaution(journal.add(null, List.of()))
+                            .toInvalidated());
+        }
+        return all;
     }
 }

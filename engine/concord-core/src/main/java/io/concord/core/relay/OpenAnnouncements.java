@@ -3,6 +3,7 @@ package io.concord.core.relay;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.state.Subscriptions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,92 +11,159 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The announcements that one leader has received, and that have not ended. Not thread-safe. */
+/**
+ * The announcements that one leader has received, and that have not ended. Not thread-safe.
+ *
+ * <p>A writer counts as dead while it is silent for longer than a lease. The leader then evicts all that it has announced, and lets the
+ * instances store those keys again. The writer's commit can still reach the database, so the leader repeats the evictions until they expire.
+ */
 final class OpenAnnouncements {
+    /** Shorter than the removal of a subscriber with announcements takes. Until that removal, a new leader would clear its caches. */
+    static final long SILENT_MILLIS_MAX = Subscribe.LEASE_MILLIS + 250;
+
     /** Counts as {@link Journal#sizeOf} does. */
     private static final int SIZE_MAX = 1 << 18;
 
     private static final int SLOTS_MAX = Subscriptions.SLOTS_MAX / 2;
 
-    /** The state of a writer's subscriber. Each step towards the end applies the evictions on crash, because a commit may still have been under way. */
-    enum Life {
-        ACTIVE,
-        SUSPENDED,
-        GONE
-    }
-
     private record Id(Writer writer, long announcement) {}
 
-    private record Open(Notice notice, long number, long sinceMillis, Life writer) {
-        int size() {
-            return sizeOf(notice);
+    private record Open(Id id, Notice notice, long number, long sinceMillis) {
+        Stream<Notice.Part> parts() {
+            return Stream.concat(notice.evicted().stream(), notice.onCrash().stream());
         }
     }
 
-    private final Map<Id, Open> open = new LinkedHashMap<>();
+    /** The announcements of one writer. */
+    private static final class Own {
+        final Map<Long, Open> open = new LinkedHashMap<>();
+        long heardMillis;
+        /** How long the writer had been silent at the last eviction; 0 while it lives. */
+        long evictedAfterMillis;
+
+        boolean isDead() {
+            return evictedAfterMillis != 0;
+        }
+    }
+
+    private final Map<Writer, Own> byWriter = new LinkedHashMap<>();
+    /** Those that keep instances from storing keys. */
+    private final Map<Id, Open> blocking = new LinkedHashMap<>();
+
     private int size;
 
     private static int sizeOf(Notice notice) {
         return Journal.sizeOf(notice.evicted()) + Journal.sizeOf(notice.onCrash());
     }
 
-    boolean isEmpty() {
-        return open.isEmpty();
+    boolean hasAnyOf(Writer writer) {
+        return byWriter.containsKey(writer);
     }
 
     boolean hasRoomFor(List<Notice> notices) {
-        int needed = notices.stream()
-                .filter(notice -> notice.announcement() != Notice.PLAIN)
-                .mapToInt(OpenAnnouncements::sizeOf)
-                .sum();
+        int needed = 0;
+        for (var notice : notices) {
+            needed += notice.announcement() == Notice.PLAIN ? 0 : sizeOf(notice);
+        }
         return size + needed <= SIZE_MAX;
     }
 
-    void add(Writer writer, Notice notice, long number, Life life, long nowMillis) {
+    void add(Writer writer, Notice notice, long number, long nowMillis) {
         end(writer, notice.announcement());
-        var added = new Open(notice, number, nowMillis, life);
-        open.put(new Id(writer, notice.announcement()), added);
-        size += added.size();
+        var added = new Open(new Id(writer, notice.announcement()), notice, number, nowMillis);
+        var own = byWriter.computeIfAbsent(writer, first -> new Own());
+        own.heardMillis = nowMillis;
+        own.open.put(notice.announcement(), added);
+        block(added);
+        size += sizeOf(notice);
+    }
+
+    private void block(Open one) {
+        if (!one.notice().evicted().isEmpty()) {
+            blocking.put(one.id(), one);
+        }
     }
 
     /** Returns the keys that were announced; none if the announcement is not open. */
     List<Notice.Part> end(Writer writer, long announcement) {
-        var ended = open.remove(new Id(writer, announcement));
-        size -= ended == null ? 0 : ended.size();
-        return ended == null ? List.of() : ended.notice().evicted();
+        var own = byWriter.get(writer);
+        var ended = own == null ? null : own.open.remove(announcement);
+        if (own == null || ended == null) {
+            return List.of();
+        }
+        if (own.open.isEmpty()) {
+            byWriter.remove(writer);
+        }
+        blocking.remove(ended.id());
+        size -= sizeOf(ended.notice());
+        return ended.notice().evicted();
     }
 
-    /** Ends the announcements that have expired. Returns their keys, and the evictions on crash that are due. */
-    List<Notice.Part> due(Function<Writer, Life> lives, long nowMillis) {
-        var parts = new ArrayList<Notice.Part>();
-        for (var each = open.entrySet().iterator(); each.hasNext(); ) {
-            var entry = each.next();
-            var one = entry.getValue();
-            var life = lives.apply(entry.getKey().writer());
-            if (nowMillis - one.sinceMillis() >= Notice.OPEN_MILLIS_MAX) {
-                parts.addAll(one.notice().evicted());
-                parts.addAll(one.notice().onCrash());
-                size -= one.size();
-                each.remove();
-            } else if (life != one.writer()) {
-                parts.addAll(life == Life.ACTIVE ? List.of() : one.notice().onCrash());
-                entry.setValue(new Open(one.notice(), one.number(), one.sinceMillis(), life));
-            }
+    /** Notes a request. If its writer counted as dead, returns the keys that are blocked again. */
+    List<Notice.Part> heard(Writer writer, long nowMillis) {
+        var own = byWriter.isEmpty() ? null : byWriter.get(writer);
+        if (own == null) {
+            return List.of();
         }
+        own.heardMillis = Math.max(own.heardMillis, nowMillis);
+        if (!own.isDead()) {
+            return List.of();
+        }
+        own.evictedAfterMillis = 0;
+        own.open.values().forEach(this::block);
+        return own.open.values().stream()
+                .flatMap(one -> one.notice().evicted().stream())
+                .toList();
+    }
+
+    /**
+     * Ends the announcements that have expired, and returns the evictions that are due.
+     *
+     * @param isExcused tests whether an outage explains a writer's silence
+     */
+    List<Notice.Part> due(Predicate<Writer> isExcused, long nowMillis) {
+        var parts = new ArrayList<Notice.Part>();
+        var expired = new ArrayList<Id>();
+        byWriter.forEach((writer, own) -> {
+            for (var one : own.open.values()) {
+                if (nowMillis - one.sinceMillis() >= Notice.OPEN_MILLIS_MAX) {
+                    expired.add(one.id());
+                    if (!(own.isDead() && one.notice().isShared())) {
+                        one.parts().forEach(parts::add);
+                    }
+                }
+            }
+            long silentMillis = nowMillis - own.heardMillis;
+            if (silentMillis >= Math.max(SILENT_MILLIS_MAX, 2 * own.evictedAfterMillis) && !isExcused.test(writer)) {
+                evict(own, parts);
+                own.evictedAfterMillis = silentMillis;
+            }
+        });
+        expired.forEach(id -> end(id.writer(), id.announcement()));
         return parts;
     }
 
-    /** Returns the keys of these caches that other writers have announced. */
+    /** A clear is too expensive to be repeated before the expiry. */
+    private void evict(Own own, List<Notice.Part> due) {
+        for (var one : own.open.values()) {
+            blocking.remove(one.id());
+            one.parts().filter(part -> !(own.isDead() && part.isClear())).forEach(due::add);
+        }
+    }
+
+    /** Returns the keys of these caches that other writers have blocked. */
     Map<Namespace, Invalidated> of(Set<Namespace> caches, Writer reader) {
+        if (blocking.isEmpty() || caches.isEmpty()) {
+            return Map.of();
+        }
         var found = new HashMap<Namespace, Journal.Keys>();
         int slotsLeft = SLOTS_MAX;
-        for (var entry : open.entrySet()) {
-            var one = entry.getValue();
+        for (var one : blocking.values()) {
             for (var part : one.notice().evicted()) {
-                if (caches.contains(part.namespace())
-                        && !entry.getKey().writer().equals(reader)) {
+                if (caches.contains(part.namespace()) && !one.id().writer().equals(reader)) {
                     slotsLeft -= found.computeIfAbsent(part.namespace(), first -> new Journal.Keys())
                             .add(part, one.number(), slotsLeft);
                 }

@@ -4,14 +4,18 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.state.Subscriber;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The time after an outage or an election, until each subscriber has delivered the evictions that it holds. Meanwhile no client gets a
- * lease or stores a value. Not thread-safe.
+ * The time after an outage or an election, until each subscriber has delivered the evictions that it holds. Meanwhile a client
+ * gets no lease and stores no value if it has a cache in common with a subscriber that has not. Not thread-safe.
  */
 final class Recovery {
     /** Longer than a lease, with which a silent subscriber may still trust an earlier leader. */
@@ -30,9 +34,22 @@ final class Recovery {
     private final long firstId;
     private final long beganMillis;
     private final Map<Writer, Debtor> debtors = new HashMap<>();
+    /** The number of debtors of each cache that has any. */
+    private final Map<Namespace, Integer> heldCaches = new HashMap<>();
+
+    private final Map<Writer, Client> clients = new HashMap<>();
     private long reachedMillis = UNREACHED;
 
-    private record Debtor(List<Namespace> caches, long patienceMillis) {}
+    /** One lease covers all caches of a client, so each answer must consider all that the client has asked for. */
+    static final class Client {
+        /** Some of them may not be held any more. */
+        private final Set<Namespace> caches = new LinkedHashSet<>();
+
+        boolean wasHeld = true;
+        boolean hasHadLease;
+    }
+
+    private record Debtor(Set<Namespace> caches, long patienceMillis) {}
 
     /** @param id unique in the cluster */
     Recovery(long id, long nowMillis) {
@@ -46,13 +63,48 @@ final class Recovery {
     }
 
     void await(Subscriber subscriber) {
-        debtors.put(Writer.of(subscriber), new Debtor(subscriber.namespaces(), SILENT_MILLIS_MAX));
+        await(Writer.of(subscriber), subscriber.namespaces());
+    }
+
+    /** A client has two subscribers if it has joined again before the first one was removed. */
+    private void await(Writer writer, Collection<Namespace> caches) {
+        var owed = debtors.computeIfAbsent(writer, first -> new Debtor(new HashSet<>(), SILENT_MILLIS_MAX))
+                .caches();
+        for (var cache : caches) {
+            if (owed.add(cache)) {
+                heldCaches.merge(cache, 1, Integer::sum);
+            }
+        }
+        uses(writer, caches);
+    }
+
+    /** Notes caches that a client uses. */
+    Client uses(Writer writer, Collection<Namespace> caches) {
+        var client = clients.computeIfAbsent(writer, first -> new Client());
+        caches.stream().filter(this::holds).forEach(client.caches::add);
+        return client;
+    }
+
+    boolean awaits(Writer writer) {
+        return debtors.containsKey(writer);
+    }
+
+    boolean holds(Namespace cache) {
+        return heldCaches.containsKey(cache);
+    }
+
+    boolean holds(Writer writer) {
+        for (var caches = uses(writer, List.of()).caches.iterator(); caches.hasNext(); caches.remove()) {
+            if (holds(caches.next())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Takes over the subscribers of a recovery that another outage has interrupted. */
     void resume(Recovery earlier) {
-        earlier.debtors.forEach(
-                (writer, debtor) -> debtors.put(writer, new Debtor(debtor.caches(), SILENT_MILLIS_MAX)));
+        earlier.debtors.forEach((writer, debtor) -> await(writer, debtor.caches()));
     }
 
     /** Notes that clients are served again. */
@@ -64,11 +116,22 @@ final class Recovery {
         return reachedMillis != UNREACHED;
     }
 
-    void heard(Writer writer, long delivered) {
-        debtors.computeIfPresent(
-                writer,
-                (same, debtor) ->
-                        isReached() && delivered == id() ? null : new Debtor(debtor.caches(), DELIVERY_MILLIS_MAX));
+    /** Returns whether the request has freed a cache. */
+    boolean heard(Writer writer, long delivered) {
+        var debtor = debtors.remove(writer);
+        int held = heldCaches.size();
+        if (debtor != null && isReached() && delivered == id()) {
+            free(debtor);
+        } else if (debtor != null) {
+            debtors.put(writer, new Debtor(debtor.caches(), DELIVERY_MILLIS_MAX));
+        }
+        return heldCaches.size() < held;
+    }
+
+    private void free(Debtor debtor) {
+        for (var cache : debtor.caches()) {
+            heldCaches.computeIfPresent(cache, (same, count) -> count == 1 ? null : count - 1);
+        }
     }
 
     boolean isOver() {
@@ -83,6 +146,7 @@ final class Recovery {
             var debtor = each.next();
             if (waitedMillis >= debtor.patienceMillis()) {
                 caches.addAll(debtor.caches());
+                free(debtor);
                 each.remove();
             }
         }

@@ -3,9 +3,9 @@ package io.concord.core.state;
 import io.concord.core.command.Command;
 import io.concord.core.operation.Subscribe;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
@@ -29,16 +29,17 @@ public final class Dismissals {
      * @param count changes with each request
      * @param notice the highest confirmed number of a notice; only the leader knows it
      * @param noticeDue the number of the last notice for the subscriber
+     * @param isRemovable whether the leader knows that its last lease has ended
      */
-    public record Heard(long stamp, long count, long notice, long noticeDue) {
+    public record Heard(long stamp, long count, long notice, long noticeDue, boolean isRemovable) {
         public static final Heard NEVER = new Heard(0, 0);
 
         public Heard(long stamp, long count) {
-            this(stamp, count, 0, 0);
+            this(stamp, count, 0, 0, false);
         }
     }
 
-    private Map<Long, Timers> timers = new TreeMap<>();
+    private final Map<Long, Timers> timers = new HashMap<>();
     private long lastMillis;
 
     /**
@@ -51,20 +52,23 @@ public final class Dismissals {
             KeyspaceView view, LongFunction<Heard> heard, long nowMillis, long wallMillis) {
         long stepMillis = Math.min(nowMillis - lastMillis, STEP_MILLIS_MAX);
         lastMillis = nowMillis;
-        var before = timers;
-        timers = new TreeMap<>();
+        var subscriptions = view.subscriptions();
+        var all = subscriptions.all();
         var suspended = new ArrayList<Long>();
         var removed = new ArrayList<Long>();
-        for (var subscriber : view.subscriptions().all()) {
-            var its = before.getOrDefault(subscriber.id(), new Timers());
-            timers.put(subscriber.id(), its);
-            its.advance(view.subscriptions(), subscriber, heard.apply(subscriber.id()), stepMillis);
-            if (its.suspendedMillis >= Subscribe.LEASE_MILLIS) {
+        for (var subscriber : all) {
+            var its = timers.computeIfAbsent(subscriber.id(), first -> new Timers());
+            var known = heard.apply(subscriber.id());
+            its.advance(subscriptions, subscriber, known, stepMillis);
+            if (its.suspendedMillis >= Subscribe.LEASE_MILLIS || known.isRemovable()) {
                 removed.add(subscriber.id());
             } else if (!subscriber.suspended()
                     && (its.owingMillis >= OWING_MILLIS_MAX || its.silentMillis >= SILENT_MILLIS_MAX)) {
                 suspended.add(subscriber.id());
             }
+        }
+        if (timers.size() > all.size()) {
+            timers.keySet().removeIf(id -> subscriptions.find(id).isEmpty());
         }
         return suspended.isEmpty() && removed.isEmpty()
                 ? Optional.empty()

@@ -38,6 +38,13 @@ public final class Subscriptions {
         return all;
     }
 
+    /** Returns true only if no subscriber has changed between the two views. Takes constant time. */
+    // Justification: the subscribers are immutable, so the same object means no change.
+    @SuppressWarnings("ReferenceEquality")
+    public boolean hasSameSubscribers(Subscriptions other) {
+        return invalidations.subscribers() == other.invalidations.subscribers();
+    }
+
     public boolean isEmpty() {
         return invalidations.subscribers().byId().isEmpty();
     }

@@ -19,15 +19,18 @@ import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
 import io.concord.core.state.Dismissals;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.Subscriptions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The leader relays notices, and keeps the promises of a writer that dies or has met an outage. */
 class NoticeBoardTest {
     private static final Namespace PRICES = new Namespace("prices");
     private static final int TEA = 77;
+    private static final long WAIT_MILLIS = 4_000;
     private static final List<Notice.Part> OF_TEA = List.of(new Notice.Part(PRICES, List.of(TEA)));
     private static final Notice EVICTION = new Notice(Notice.PLAIN, OF_TEA, List.of());
 
@@ -54,7 +57,7 @@ class NoticeBoardTest {
             this.name = name;
             var join = Samples.write(name, 1, new Subscribe(Subscribe.JOIN, name, List.of(cache), true));
             this.id = ((DataOutcome.Subscribed) keyspace.apply(0, join).reply().outcome()).subscriber();
-            board.advance(view());
+            board.advance(view(), now);
             read();
         }
 
@@ -70,6 +73,12 @@ class NoticeBoardTest {
             return news;
         }
 
+        PollResponse renew() {
+            var renewal = new Listen(id, name, seen, List.of(), true, delivered);
+            board.heard(renewal, Samples.ALICE, now);
+            return board.answer(renewal, Samples.ALICE, view());
+        }
+
         PolledCache readCache() {
             return read().caches().get(0);
         }
@@ -79,8 +88,12 @@ class NoticeBoardTest {
             read();
         }
 
-        NoticeBoard.Posted post(Notice notice) {
-            return board.post(request(List.of(notice), List.of()), Samples.ALICE, now)
+        HeldRequest poll() {
+            return board.poll(listen(), Samples.ALICE, now + WAIT_MILLIS);
+        }
+
+        HeldRequest post(Notice notice) {
+            return board.post(request(List.of(notice), List.of()), Samples.ALICE, now, WAIT_MILLIS)
                     .orElseThrow();
         }
 
@@ -95,12 +108,12 @@ class NoticeBoardTest {
 
         var posted = writer.post(EVICTION);
 
-        assertThat(List.of(writer, stranger)).noneMatch(client -> board.hasChanges(client.listen(), view()));
-        assertThat(board.hasChanges(reader.listen(), view())).isTrue();
+        assertThat(List.of(writer, stranger)).noneMatch(client -> isMet(client.poll()));
+        assertThat(isMet(reader.poll())).isTrue();
         assertThat(keys(reader.readCache().noticed())).containsExactly(TEA);
-        assertThat(board.isConfirmed(posted)).isFalse();
+        assertThat(isMet(posted)).isFalse();
         assertThat(reader.read().caches()).isEmpty();
-        assertThat(board.isConfirmed(posted)).isTrue();
+        assertThat(isMet(posted)).isTrue();
     }
 
     @Test
@@ -112,13 +125,13 @@ class NoticeBoardTest {
         reader.seen = new Position(0, 1, Long.MAX_VALUE);
         board.heard(reader.listen(), new Author("https://issuer.example", "mallory"), now);
 
-        assertThat(board.isConfirmed(posted)).isFalse();
+        assertThat(isMet(posted)).isFalse();
         assertThat(board.withNotices(reader.id, Dismissals.Heard.NEVER))
                 .matches(heard -> heard.notice() < heard.noticeDue());
         dismiss(List.of(reader.id), List.of());
-        assertThat(board.isConfirmed(posted)).as("after the suspension").isFalse();
+        assertThat(isMet(posted)).as("after the suspension").isFalse();
         dismiss(List.of(), List.of(reader.id));
-        assertThat(board.isConfirmed(posted)).isTrue();
+        assertThat(isMet(posted)).isTrue();
     }
 
     @Test
@@ -126,7 +139,7 @@ class NoticeBoardTest {
         writer.post(new Notice(5, OF_TEA, List.of()));
         assertThat(keys(reader.readCache().open())).containsExactly(TEA);
 
-        board.post(writer.request(List.of(), List.of(5L)), Samples.ALICE, now);
+        board.post(writer.request(List.of(), List.of(5L)), Samples.ALICE, now, WAIT_MILLIS);
 
         var after = reader.readCache();
         assertThat(keys(after.noticed())).containsExactly(TEA);
@@ -134,19 +147,123 @@ class NoticeBoardTest {
     }
 
     @Test
-    void an_eviction_on_crash_is_applied_at_each_step_of_its_writers_death() {
-        writer.post(new Notice(5, List.of(), OF_TEA));
-        run(500);
-        assertThat(reader.read().caches()).isEmpty();
+    void the_keys_of_a_silent_writer_are_freed_and_evicted_at_growing_intervals() {
+        writer.post(new Notice(5, OF_TEA, List.of()));
+        reader.read();
 
-        dismiss(List.of(writer.id), List.of());
-        assertThat(keys(reader.readCache().noticed())).containsExactly(TEA);
-        dismiss(List.of(), List.of(writer.id));
-        assertThat(keys(reader.readCache().noticed())).containsExactly(TEA);
-        run(Notice.OPEN_MILLIS_MAX);
-        assertThat(keys(reader.readCache().noticed())).containsExactly(TEA);
-        run(Notice.OPEN_MILLIS_MAX);
-        assertThat(reader.read().caches()).isEmpty();
+        assertThat(secondsWithNotices()).containsExactly(3L, 5L, 10L, 19L, 37L, 61L);
+    }
+
+    @Test
+    void a_clear_on_crash_is_repeated_only_at_its_expiry() {
+        writer.post(new Notice(5, List.of(), List.of(new Notice.Part(PRICES, List.of()))));
+
+        assertThat(secondsWithNotices()).containsExactly(3L, 61L);
+    }
+
+    @Test
+    void a_shared_announcement_clears_once_as_a_precaution() {
+        writer.post(new Notice(-5, List.of(), List.of(new Notice.Part(PRICES, List.of()))));
+        run(3_000);
+
+        assertThat(reader.readCache().noticed().isPrecaution()).isTrue();
+        assertThat(secondsWithNotices()).isEmpty();
+    }
+
+    @Test
+    void a_returned_writer_gets_a_lease_when_its_keys_are_blocked_again() {
+        writer.post(new Notice(5, OF_TEA, List.of()));
+        run(3_000);
+        assertThat(reader.readCache().open().isEmpty()).isTrue();
+
+        assertThat(writer.read().recovery()).isNotZero();
+        assertThat(keys(reader.readCache().open())).containsExactly(TEA);
+        reader.read();
+        run(100);
+
+        assertThat(writer.read().recovery()).isZero();
+    }
+
+    @Test
+    void a_suspended_subscriber_is_awaited_for_a_lease_from_its_last_renewal() {
+        run(1_000);
+        reader.renew();
+        var posted = writer.post(EVICTION);
+        run(500);
+        dismiss(List.of(reader.id), List.of());
+        reader.renew();
+
+        run(1_400);
+        assertThat(isMet(posted)).isFalse();
+        run(200);
+        assertThat(isMet(posted)).isTrue();
+        assertThat(board.withNotices(reader.id, Dismissals.Heard.NEVER).isRemovable())
+                .isTrue();
+    }
+
+    @Test
+    void held_requests_end_at_their_time_at_their_limit_and_with_the_board() {
+        var posts = Stream.generate(() -> writer.post(EVICTION)).limit(4_001).toList();
+        var polls = Stream.generate(writer::poll).limit(5).toList();
+        assertThat(board.takeEnded(now)).containsExactly(posts.get(0), polls.get(0));
+
+        run(WAIT_MILLIS + 100);
+        assertThat(board.takeEnded(now)).hasSize(4_004);
+
+        var before = List.of(writer.poll(), writer.post(EVICTION));
+        board.close();
+        var after = List.of(writer.poll(), writer.post(EVICTION));
+        assertThat(board.takeEnded(now)).containsAll(before).containsAll(after);
+    }
+
+    @Test
+    void a_round_of_a_fleet_lingers_until_the_writers_of_the_last_one_are_back() {
+        var fleet = fleet(50);
+        fleet.forEach(Client::poll);
+        writer.post(EVICTION);
+        assertThat(board.takeEnded(now)).hasSize(fleet.size());
+
+        writer.post(EVICTION);
+        for (var client : fleet) {
+            client.seen = new Position(client.seen.stamp(), 1, client.seen.number() + 1);
+            board.heard(client.listen(), Samples.ALICE, now);
+            client.poll();
+        }
+        assertThat(board.takeEnded(now)).as("only the first writer").hasSize(1);
+        assertThat(board.nextRoundMillis()).isEqualTo(now + 6);
+
+        writer.post(EVICTION);
+        assertThat(board.takeEnded(now)).hasSize(fleet.size());
+    }
+
+    @Test
+    void only_the_regular_renewals_of_a_fleet_are_heartbeats() {
+        run(500);
+        reader.renew();
+        assertThat(board.isHeartbeat(reader.listen())).isFalse();
+
+        fleet(10);
+        reader.read();
+        assertThat(board.isHeartbeat(reader.listen())).isTrue();
+
+        run(100);
+        reader.renew();
+        assertThat(board.isHeartbeat(reader.listen())).isFalse();
+    }
+
+    @Test
+    void a_recovery_holds_another_application_back_only_when_it_adds_a_held_cache() {
+        var stranger = new Client("stranger", new Namespace("pages"));
+        now += 4_000;
+        run(100);
+        stranger.deliver();
+        assertThat(stranger.renew().recovery()).isZero();
+
+        var adding = new Listen(Subscribe.JOIN, stranger.name, stranger.seen, List.of(PRICES), true, 0);
+        var answer = board.answer(adding, Samples.ALICE, view());
+
+        assertThat(answer.caches().get(0).noticed().all()).isGreaterThan(stranger.seen.number());
+        assertThat(stranger.renew().recovery()).isNotZero();
     }
 
     @Test
@@ -156,7 +273,8 @@ class NoticeBoardTest {
 
         var accepted = IntStream.rangeClosed(1, 5)
                 .mapToObj(id -> writer.request(List.of(new Notice(id, large, List.of())), List.of()))
-                .map(request -> board.post(request, Samples.ALICE, now).isPresent());
+                .map(request ->
+                        board.post(request, Samples.ALICE, now, WAIT_MILLIS).isPresent());
 
         assertThat(accepted).containsExactly(true, true, true, true, false);
         assertThat(reader.readCache().noticed().all())
@@ -170,7 +288,7 @@ class NoticeBoardTest {
         board.served(now);
 
         reader.deliver();
-        assertThat(board.awaitsOthers(reader.listen())).isTrue();
+        assertThat(board.awaitsOthers(reader.listen(), Samples.ALICE)).isTrue();
         assertThat(reader.read().recovery()).isNotZero();
         writer.deliver();
 
@@ -231,6 +349,29 @@ class NoticeBoardTest {
         assertThat(board.lagsMillis(now)).isEqualTo(Map.of(reader.id, 20L));
     }
 
+    /** Returns all subscribers but the writer. */
+    private List<Client> fleet(int size) {
+        return IntStream.range(0, size)
+                .mapToObj(i -> i == 0 ? reader : new Client("pod-" + i, PRICES))
+                .toList();
+    }
+
+    private boolean isMet(HeldRequest request) {
+        board.takeEnded(now).forEach(HeldRequest::resume);
+        return request.resumed().toCompletableFuture().getNow(false);
+    }
+
+    private List<Long> secondsWithNotices() {
+        var seconds = new ArrayList<Long>();
+        while (now < 3 * Notice.OPEN_MILLIS_MAX) {
+            run(1_000);
+            if (!reader.read().caches().isEmpty()) {
+                seconds.add(now / 1_000);
+            }
+        }
+        return seconds;
+    }
+
     private void run(long millis) {
         for (long end = now + millis; now < end; now += 100) {
             board.served(now);
@@ -240,7 +381,7 @@ class NoticeBoardTest {
 
     private void dismiss(List<Long> suspended, List<Long> removed) {
         keyspace.apply(0, new Command.Dismiss(0, suspended, removed));
-        board.advance(view());
+        board.advance(view(), now);
         run(100);
     }
 

@@ -38,7 +38,8 @@ public final class BatchCodec {
     private static final int STAMPED = 128;
     private static final String REQUEST_FORMAT = "batch request";
     private static final String RESPONSE_FORMAT = "batch response";
-    private static final int BYTES_TYPICAL = 4096;
+    /** Has room for a poll or its answer, which are the most frequent batches of a fleet. */
+    private static final int BYTES_TYPICAL = 512;
 
     private BatchCodec() {}
 

@@ -1,0 +1,44 @@
+package io.concord.cache.local;
+
+import io.concord.core.operation.Notice;
+import io.concord.jcache.api.IndeterminateException;
+import io.concord.jcache.api.UnavailableException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/** A notice on its way through the {@link Outbox}. */
+final class PendingNotice {
+    /** Completes with the term of the leader that has confirmed it, or with {@link Outbox#REFUSED}. Fails at the timeout. */
+    final CompletableFuture<Long> confirmed = new CompletableFuture<>();
+
+    final Notice notice;
+    final Collection<LocalCache> caches;
+    /** See {@link io.concord.core.protocol.batch.BatchOperation.Notify#awaits}. */
+    final boolean awaits;
+    /** The announcements that end with it. If they ended earlier, a death in between would lose the evictions. */
+    final Queue<Long> ends = new ConcurrentLinkedQueue<>();
+
+    volatile long term;
+    volatile boolean isUnderWay;
+    /** Whether the last attempt has failed, for another reason than a late subscriber. */
+    volatile boolean hasFailed;
+
+    volatile @Nullable Throwable failure;
+
+    PendingNotice(Notice notice, Collection<LocalCache> caches, boolean awaits) {
+        this.awaits = awaits;
+        this.notice = notice;
+        this.caches = caches;
+    }
+
+    void timeOut(Duration timeout) {
+        var text = "the eviction in '" + caches.iterator().next().namespace() + "' was not confirmed: the timeout of "
+                + timeout.toMillis() + " ms has expired";
+        confirmed.completeExceptionally(
+                isUnderWay ? new IndeterminateException(text, failure) : new UnavailableException(text, failure));
+    }
+}

@@ -1,0 +1,186 @@
+package io.concord.cache.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.cache.local.SimulatedApplication.Change;
+import io.concord.cache.local.SimulatedApplication.Instance;
+import io.concord.cache.local.SimulatedApplication.Row;
+import io.concord.core.format.FormatLevel;
+import io.concord.jcache.api.Values;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The trouble of one instance costs the others neither their values nor more than a lease of waiting. */
+class FleetSimulationTest {
+    private final World world = new World(1, Bug.NONE);
+    private final SimulatedApplication application = new SimulatedApplication(world, FormatLevel.SIXTH);
+    private final Row tea = application.rows.get(0);
+    /** In the cache of the tea, and never changed. */
+    private final Row rice = application.rows.get(1);
+    /** In the cache of another application. */
+    private final Row page = application.rows.get(2);
+
+    @AfterEach
+    void no_call_has_returned_a_stale_value() {
+        assertThat(application.oldValues).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, 4_000})
+    void an_eviction_waits_for_one_lease_however_many_instances_die(long timeoutMillis) {
+        var writer = calling(tea);
+        writer.connection.timeout = Duration.ofMillis(timeoutMillis);
+        var others = Stream.generate(() -> calling(tea)).limit(9).toList();
+        var waits = new ArrayList<CompletionStage<Long>>();
+        world.every(5, () -> waits.add(writer.change(tea, Change.EVICT)));
+
+        for (var victim : others.subList(0, 5)) {
+            victim.connection.pause(Integer.MAX_VALUE);
+            world.run(1_700);
+        }
+        var sent = List.copyOf(waits);
+        world.run(2_400);
+
+        assertThat(sent).allSatisfy(wait -> assertThat(wait).isCompletedWithValueMatching(millis -> millis < 2_300));
+    }
+
+    @Test
+    void an_announcement_does_not_wait_behind_the_notices_for_a_dead_instance() {
+        var writer = calling(rice);
+        calling(rice).connection.pause(Integer.MAX_VALUE);
+        world.every(5, () -> writer.change(tea, Change.EVICT));
+        world.run(1_000);
+
+        writer.begin(rice, false);
+        world.run(6);
+
+        assertThat(application.members.announcements).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 0", "2000, 0", "1000000, 1"})
+    void only_the_death_of_a_busy_writer_clears_and_it_does_so_once(long pauseMillis, long clears) {
+        calling(rice);
+        var writer = busyWriter();
+        var other = instance();
+        world.every(100, () -> other.change(tea, Change.EVICT));
+
+        writer.connection.pause(pauseMillis);
+
+        assertThat(loadsWithin(65_000)).isEqualTo(clears);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hits_return_after_a_death_in_a_commit_and_a_late_commit_is_evicted(boolean isBusy) {
+        var writer = isBusy ? busyWriter() : calling(page);
+        calling(rice);
+        writer.begin(rice, false);
+        world.run(100);
+
+        writer.connection.pause(Integer.MAX_VALUE);
+        world.run(3_000);
+        assertThat(loadsWithin(1_000)).isZero();
+
+        world.run(3_000);
+        world.after(3_000, rice.commitLate());
+        assertThat(loadsWithin(70_000)).isBetween(1L, 4L);
+    }
+
+    @Test
+    void a_writer_that_counted_as_dead_trusts_its_block_only_when_the_others_have_it_again() {
+        application.blocks = true;
+        var writer = calling(rice);
+        var reader = calling(tea);
+        var transaction = writer.begin(tea, true);
+        world.run(200);
+        writer.connection.pause(4_000);
+        world.run(3_950);
+
+        reader.connection.cutOffUntil = world.now + 1_500;
+        world.run(500);
+        var returned = writer.commit(tea, transaction);
+        world.run(3_000);
+
+        assertThat(returned).isCompleted();
+    }
+
+    @Test
+    void an_orderly_stop_during_an_election_loses_no_value() {
+        calling(rice);
+        var stopping = instance();
+        stopping.call(rice);
+        world.run(1_000);
+
+        application.members.restartLeader();
+        stopping.close(rice.cache());
+        world.after(200, stopping.connection::close);
+
+        assertThat(loadsWithin(10_000)).isZero();
+    }
+
+    @Test
+    void a_recovery_holds_back_only_the_caches_of_the_missing_instance() {
+        calling(page);
+        calling(rice).connection.pause(Integer.MAX_VALUE);
+
+        application.members.restartLeader();
+
+        assertThat(loadsWithin(10_000)).isZero();
+    }
+
+    @Test
+    void concurrent_evictions_share_their_rounds() {
+        var fleet = Stream.generate(() -> calling(rice)).limit(100).toList();
+        long polls = application.members.polls;
+
+        fleet.subList(0, 16).forEach(this::keepEvicting);
+        world.run(1_000);
+
+        double rounds = (application.members.polls - polls) / (double) fleet.size();
+        assertThat(application.members.notices / rounds)
+                .as("notices in a round")
+                .isGreaterThan(12);
+    }
+
+    private void keepEvicting(Instance writer) {
+        writer.change(tea, Change.EVICT).thenRun(() -> keepEvicting(writer));
+    }
+
+    private Instance instance() {
+        return application.new Instance(Values.LOCAL, EnumSet.allOf(SubscriberSafeguard.class));
+    }
+
+    private Instance calling(Row row) {
+        var instance = instance();
+        world.every(100, () -> instance.call(row));
+        world.run(330);
+        return instance;
+    }
+
+    private Instance busyWriter() {
+        var writer = instance();
+        world.every(10, () -> {
+            if (!writer.connection.isPaused()) {
+                writer.commit(tea, writer.begin(tea, false));
+            }
+        });
+        world.run(1_000);
+        return writer;
+    }
+
+    private long loadsWithin(long millis) {
+        long before = application.loads;
+        world.run(millis);
+        return application.loads - before;
+    }
+}
