@@ -12,7 +12,12 @@ sealed interface Answer {
     default boolean isServing() {
         if (this instanceof Replied replied) {
             var replies = replied.response().replies();
-            return replies.isEmpty() || replies.stream().anyMatch(reply -> !isTrouble(reply.outcome()));
+            for (var reply : replies) {
+                if (!isTrouble(reply.outcome())) {
+                    return true;
+                }
+            }
+            return replies.isEmpty();
         }
         // Only a caller that exceeds its rate limit is told when to come back.
         return this instanceof Responded

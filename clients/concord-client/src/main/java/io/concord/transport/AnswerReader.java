@@ -39,7 +39,7 @@ final class AnswerReader {
 
     /** Reads the answer to a batch that came over a standing connection. */
     static Answer read(ConnectionAnswer head, byte[] body) {
-        return read(head.status(), headers(head, BatchCodec.MEDIA_TYPE), body);
+        return head.status() == OK ? replied(body) : failed(head.status(), headers(head, BatchCodec.MEDIA_TYPE), body);
     }
 
     /** Reads the answer to a request other than a batch, which is JSON or has no body. */
@@ -113,6 +113,10 @@ final class AnswerReader {
         if (!type.equals(BatchCodec.MEDIA_TYPE)) {
             return new Answer.NotServed("the answer is not a batch but '" + type + "'", true);
         }
+        return replied(body);
+    }
+
+    private static Answer replied(byte[] body) {
         try {
             return new Answer.Replied(BatchCodec.decodeResponse(body));
         } catch (FormatException e) {

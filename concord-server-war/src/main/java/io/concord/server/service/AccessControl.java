@@ -11,6 +11,7 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.core.state.KeyspaceView;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,7 +75,8 @@ public final class AccessControl {
     }
 
     public boolean allows(Caller caller, Rules rules, Collection<Permission> permissions) {
-        return of(caller.identity(), rules).firstRefused(permissions).isEmpty();
+        return permissions.isEmpty()
+                || of(caller.identity(), rules).firstRefused(permissions).isEmpty();
     }
 
     /**
@@ -93,6 +95,9 @@ public final class AccessControl {
      * @throws RequestFailure {@link ErrorCode#FORBIDDEN} otherwise
      */
     public void require(Caller caller, Rules rules, Collection<Permission> permissions) {
+        if (permissions.isEmpty()) {
+            return;
+        }
         var access = of(caller.identity(), rules);
         var refused = access.firstRefused(permissions);
         if (refused.isPresent()) {
@@ -109,10 +114,12 @@ public final class AccessControl {
 
     /** Records for the audit log that these permissions were granted. Call this before the request has any effect. */
     void recordGranted(Caller caller, Collection<Permission> permissions) {
-        permissions.stream()
-                .map(Permission::verb)
-                .distinct()
-                .forEach(verb -> caller.auditRecord().decided(verb, true));
+        var verbs = EnumSet.noneOf(Verb.class);
+        for (var permission : permissions) {
+            if (verbs.add(permission.verb())) {
+                caller.auditRecord().decided(permission.verb(), true);
+            }
+        }
     }
 
     /** Explains why the rules grant an identity a permission or refuse it. The result is not cached. */
@@ -122,7 +129,13 @@ public final class AccessControl {
 
     /** Returns whether the caller has any permission at all. */
     boolean allowsAnything(Caller caller, Rules rules) {
-        return ANYTHING.stream().anyMatch(permission -> allows(caller, rules, List.of(permission)));
+        var access = of(caller.identity(), rules);
+        for (var permission : ANYTHING) {
+            if (access.allows(permission)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns how often this node refused a caller for lack of permission. */

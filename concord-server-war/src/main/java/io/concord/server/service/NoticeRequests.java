@@ -2,17 +2,16 @@ package io.concord.server.service;
 
 import io.concord.core.access.Permission;
 import io.concord.core.model.Namespace;
-import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Subscriber;
 import io.concord.server.service.cache.CacheRemovals;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /** Checks and counts the requests for the leader's notices, on the node that the client has asked. */
 record NoticeRequests(ReplicatedLog log, StoreService store, NoticeForwarder forwarder) {
@@ -40,7 +39,10 @@ record NoticeRequests(ReplicatedLog log, StoreService store, NoticeForwarder for
     /** Only renewals check all caches of a subscriber. Without them, it is dismissed. Fingerprints hide the keys from the rules. */
     private static List<Permission> permissions(Caller caller, BatchOperation.ToLeader request, KeyspaceView view) {
         var listen = request.listen();
-        var permissions = new ArrayList<>(ReadPermissions.ofCaches(listen.namespaces()));
+        var permissions = new ArrayList<Permission>();
+        if (!listen.namespaces().isEmpty()) {
+            permissions.addAll(ReadPermissions.ofCaches(listen.namespaces()));
+        }
         if (listen.renews()) {
             view.subscriptions()
                     .find(listen, caller.author())
@@ -48,11 +50,12 @@ record NoticeRequests(ReplicatedLog log, StoreService store, NoticeForwarder for
                     .ifPresent(caches -> permissions.addAll(ReadPermissions.ofCaches(caches)));
         }
         if (request instanceof BatchOperation.Notify notify) {
-            List<Namespace> changed = notify.notices().stream()
-                    .flatMap(notice -> Stream.concat(notice.evicted().stream(), notice.onCrash().stream()))
-                    .map(Notice.Part::namespace)
-                    .toList();
-            permissions.addAll(OperationPermissions.toDelayWriters(changed));
+            var changed = new LinkedHashSet<Namespace>();
+            for (var notice : notify.notices()) {
+                notice.evicted().forEach(part -> changed.add(part.namespace()));
+                notice.onCrash().forEach(part -> changed.add(part.namespace()));
+            }
+            permissions.addAll(OperationPermissions.toDelayWriters(List.copyOf(changed)));
         }
         return permissions;
     }

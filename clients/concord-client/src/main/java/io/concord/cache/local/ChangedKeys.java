@@ -1,13 +1,14 @@
 package io.concord.cache.local;
 
 import io.concord.core.operation.Invalidated.Slot;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /** Tells when the keys of one local cache were last invalidated, and which ones are announced. Any thread reads; one at a time writes. */
 final class ChangedKeys {
@@ -17,7 +18,10 @@ final class ChangedKeys {
     private static final int BUCKETS = 2_048;
     private static final int KEYS_PER_BUCKET = 16;
 
-    private final Map<Integer, Bucket> buckets = new ConcurrentHashMap<>();
+    private static final int BUCKETS_PER_STRIPE = 64;
+
+    private final AtomicReferenceArray<@Nullable Stripe> stripes =
+            new AtomicReferenceArray<>(BUCKETS / BUCKETS_PER_STRIPE);
 
     /** Counts the open announcements of this instance for each key. */
     private final Map<Long, Integer> own = new ConcurrentHashMap<>();
@@ -51,37 +55,81 @@ final class ChangedKeys {
     }
 
     /**
-     * The keys that have changed last, oldest first. Together the buckets know about 20,000 keys.
-     *
-     * @param forgotten the newest stamp of the keys that had no room. It stands for every key that is not listed
+     * Buckets with one lock. Together all buckets know about 20,000 keys. A bucket begins with the newest stamp of the keys that had no room,
+     * which stands for every key that is not listed. The fields of the keys that have changed last follow, oldest first.
      */
-    private record Bucket(List<Last> keys, long forgotten) {
-        static final Bucket EMPTY = new Bucket(List.of(), 0);
+    // Justification of the arrays: each instance records each eviction of the fleet, and objects would keep its garbage
+    // collector busy.
+    private static final class Stripe {
+        private static final int FIELDS = 4;
+        private static final long[] EMPTY = {0};
 
-        Last last(int fingerprint) {
-            for (var key : keys) {
-                if (key.fingerprint == fingerprint) {
-                    return key;
-                }
+        private final long[][] buckets = new long[BUCKETS_PER_STRIPE][];
+
+        Stripe() {
+            Arrays.fill(buckets, EMPTY);
+        }
+
+        synchronized Last last(int fingerprint) {
+            var bucket = buckets[bucket(fingerprint) % BUCKETS_PER_STRIPE];
+            int at = find(bucket, fingerprint);
+            return at < bucket.length ? read(bucket, at) : new Last(fingerprint, Slot.NO_DIGEST, bucket[0], 0);
+        }
+
+        synchronized void record(Last next) {
+            var merged = last(next.fingerprint).then(next);
+            var bucket = withRoomAtEnd(next.fingerprint);
+            int at = bucket.length - FIELDS;
+            bucket[at] = merged.fingerprint;
+            bucket[at + 1] = merged.digest;
+            bucket[at + 2] = merged.stamp;
+            bucket[at + 3] = merged.stampOfOthers;
+        }
+
+        private long[] withRoomAtEnd(int fingerprint) {
+            int index = bucket(fingerprint) % BUCKETS_PER_STRIPE;
+            var bucket = buckets[index];
+            int at = find(bucket, fingerprint);
+            if (at == bucket.length && at < KEYS_PER_BUCKET * FIELDS) {
+                buckets[index] = Arrays.copyOf(bucket, at + FIELDS);
+                return buckets[index];
             }
-            return new Last(fingerprint, Slot.NO_DIGEST, forgotten, 0);
+            if (at == bucket.length) {
+                at = 1;
+                bucket[0] = Math.max(bucket[0], read(bucket, at).newest());
+            }
+            System.arraycopy(bucket, at + FIELDS, bucket, at, bucket.length - at - FIELDS);
+            return bucket;
         }
 
-        Bucket with(Last next) {
-            var kept = new ArrayList<>(keys);
-            kept.removeIf(key -> key.fingerprint == next.fingerprint);
-            long oldest = kept.size() < KEYS_PER_BUCKET ? 0 : kept.remove(0).newest();
-            kept.add(last(next.fingerprint).then(next));
-            return new Bucket(List.copyOf(kept), Math.max(forgotten, oldest));
+        synchronized void forgetUpTo(long stamp) {
+            Arrays.setAll(buckets, index -> newest(buckets[index]) <= stamp ? EMPTY : buckets[index]);
         }
 
-        boolean hasNoneAfter(long stamp) {
-            return forgotten <= stamp && keys.stream().allMatch(key -> key.newest() <= stamp);
+        private static long newest(long[] bucket) {
+            long newest = bucket[0];
+            for (int at = 1; at < bucket.length; at += FIELDS) {
+                newest = Math.max(newest, read(bucket, at).newest());
+            }
+            return newest;
+        }
+
+        private static int find(long[] bucket, int fingerprint) {
+            int at = 1;
+            while (at < bucket.length && bucket[at] != fingerprint) {
+                at += FIELDS;
+            }
+            return at;
+        }
+
+        private static Last read(long[] bucket, int at) {
+            return new Last((int) bucket[at], bucket[at + 1], bucket[at + 2], bucket[at + 3]);
         }
     }
 
     private Last last(int fingerprint) {
-        return buckets.getOrDefault(bucket(fingerprint), Bucket.EMPTY).last(fingerprint);
+        var stripe = stripes.get(bucket(fingerprint) / BUCKETS_PER_STRIPE);
+        return stripe == null ? new Last(fingerprint, Slot.NO_DIGEST, 0, 0) : stripe.last(fingerprint);
     }
 
     static int bucket(int fingerprint) {
@@ -116,14 +164,24 @@ final class ChangedKeys {
     }
 
     void record(int fingerprint, long stamp, long digest) {
-        var next = new Last(fingerprint, digest, stamp, 0);
-        buckets.compute(bucket(fingerprint), (index, known) -> (known == null ? Bucket.EMPTY : known).with(next));
+        int index = bucket(fingerprint) / BUCKETS_PER_STRIPE;
+        var stripe = stripes.get(index);
+        if (stripe == null) {
+            stripe = new Stripe();
+            stripes.set(index, stripe);
+        }
+        stripe.record(new Last(fingerprint, digest, stamp, 0));
         version.incrementAndGet();
     }
 
     void recordAll(long stamp) {
         all = Math.max(all, stamp);
-        buckets.values().removeIf(bucket -> bucket.hasNoneAfter(stamp));
+        for (int index = 0; index < stripes.length(); index++) {
+            var stripe = stripes.get(index);
+            if (stripe != null) {
+                stripe.forgetUpTo(stamp);
+            }
+        }
         version.incrementAndGet();
     }
 

@@ -1,5 +1,6 @@
 package io.concord.transport.runtime;
 
+import java.util.concurrent.Delayed;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -90,7 +91,9 @@ public final class ClientThreads implements AutoCloseable {
 
     public Timer timer() {
         return (nanos, task) -> {
-            keepTimerAsleep();
+            if (!(timer.getQueue().peek() instanceof Delayed first) || first.getDelay(TimeUnit.NANOSECONDS) > nanos) {
+                keepTimerAsleep();
+            }
             var scheduled = timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
             return () -> scheduled.cancel(false);
         };

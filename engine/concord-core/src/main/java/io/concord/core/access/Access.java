@@ -61,7 +61,12 @@ public final class Access {
 
     /** Returns the first permission that is not covered; empty if all are. */
     public Optional<Permission> firstRefused(Collection<Permission> permissions) {
-        return permissions.stream().filter(permission -> !allows(permission)).findFirst();
+        for (var permission : permissions) {
+            if (!allows(permission)) {
+                return Optional.of(permission);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Decides like {@link #allows} and gives the reasons. This takes longer, because it looks at every grant. */

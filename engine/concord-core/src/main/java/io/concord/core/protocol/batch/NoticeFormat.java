@@ -107,11 +107,12 @@ final class NoticeFormat {
         writeInvalidated(out, cache.logged());
         writeInvalidated(out, cache.noticed());
         writeInvalidated(out, cache.open());
-        out.list(
-                Invalidated.Slot.trimmed(cache.noticed().slots().stream()
-                        .map(Invalidated.Slot::digest)
-                        .toList()),
-                ByteWriter::i64);
+        var slots = cache.noticed().slots();
+        int end = slots.size();
+        while (end > 0 && slots.get(end - 1).digest() == Invalidated.Slot.NO_DIGEST) {
+            end--;
+        }
+        out.list(slots.subList(0, end), (to, slot) -> to.i64(slot.digest()));
     }
 
     private static PolledCache readCache(ByteReader in) {
@@ -124,6 +125,9 @@ final class NoticeFormat {
     }
 
     private static Invalidated withDigests(Invalidated plain, List<Long> digests) {
+        if (digests.isEmpty()) {
+            return plain;
+        }
         if (digests.size() > plain.slots().size() || !digests.equals(Invalidated.Slot.trimmed(digests))) {
             throw new FormatException("a poll response has surplus digests: " + digests.size() + " for "
                     + plain.slots().size() + " keys");
