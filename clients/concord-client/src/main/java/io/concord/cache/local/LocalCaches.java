@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     private static final long JOIN_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long DELIVERY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long UPGRADE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     final Subscriber subscriber;
@@ -40,8 +41,8 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     private final AtomicLong recovery = new AtomicLong();
     private final AtomicLong upgradeCheckNanos;
     private final AtomicBoolean isJoinDue = new AtomicBoolean();
-    /** Whether a cache was closed before the cluster had its changes. */
-    private final AtomicBoolean hasLostChanges = new AtomicBoolean();
+    /** Those of closed caches, until the cluster has their changes. */
+    private final Set<OwnWrites> closedWriters = ConcurrentHashMap.newKeySet();
 
     private volatile CompletableFuture<Boolean> delivery = CompletableFuture.completedFuture(true);
 
@@ -57,6 +58,11 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
             @Override
             public void stepped() {
                 follow();
+            }
+
+            @Override
+            public void stalled() {
+                outbox.resend();
             }
 
             @Override
@@ -100,11 +106,16 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     }
 
     void close(LocalCache cache) {
-        var closed = writers.remove(cache);
-        if (closed != null && !closed.stream().allMatch(OwnWrites::isSettled)) {
-            hasLostChanges.set(true);
-        }
+        closedWriters.addAll(writers.getOrDefault(cache, List.of()));
+        writers.remove(cache);
+        closedWriters.removeIf(OwnWrites::isSettled);
         subscriber.close(cache);
+    }
+
+    /** A client that asks without delivering would make the leader wait longer. */
+    private boolean canDeliver() {
+        closedWriters.removeIf(OwnWrites::isSettled);
+        return closedWriters.isEmpty() && subscriber.state().hasNotices;
     }
 
     /** See {@link Subscriber#admitsFirstCall}. All caches that begin at about the same time join with one request. */
@@ -152,9 +163,7 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
 
     /** A recovery also waits for a subscriber that has left since its beginning, and would clear its caches. */
     private CompletionStage<Boolean> deliverAfterLeaving() {
-        return hasLostChanges.getAndSet(false) || !subscriber.state().hasNotices
-                ? CompletableFuture.completedFuture(false)
-                : locate().thenCompose(located -> delivery);
+        return !canDeliver() ? CompletableFuture.completedFuture(false) : locate().thenCompose(located -> delivery);
     }
 
     /** Reports to the leader once no call takes the cluster for unavailable, and all evictions of the outage have arrived. */
@@ -165,7 +174,8 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         }
         var asking = subscriber.state();
         var all = writers.values().stream().flatMap(List::stream).toList();
-        boolean isOffline = all.stream().anyMatch(writer -> writer.policy().isOffline());
+        boolean isOffline =
+                !canDeliver() || all.stream().anyMatch(writer -> writer.policy().isOffline());
         var delivered = isOffline
                 ? CompletableFuture.failedFuture(new IllegalStateException("the outage has not ended here"))
                 : CompletableFuture.allOf(Stream.concat(
@@ -218,16 +228,32 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
                 Subscribe.LEASE_MILLIS,
                 2 * Subscribe.LEASE_MILLIS - TimeUnit.NANOSECONDS.toMillis(subscriber.unservedNanos()));
         notifier.close();
-        var ended = outbox.flush();
+
         subscriber.step(now -> {
             underLock.run();
             subscriber.state().leave();
         });
-        catchUp.ended()
-                .thenCompose(joined -> subscriber.unsubscriptions())
-                .thenCombine(ended, (left, sent) -> true)
-                .toCompletableFuture()
-                .completeOnTimeout(false, patienceMillis, TimeUnit.MILLISECONDS)
-                .join();
+        var ended = new CompletableFuture<Boolean>();
+        catchUp.ended().thenCompose(joined -> subscriber.unsubscriptions()).thenRun(() -> completeWhenIdle(ended));
+        askUntil(ended);
+        ended.completeOnTimeout(false, patienceMillis, TimeUnit.MILLISECONDS).join();
+    }
+
+    /** The leader would take an announcement without an end for that of a dead writer. */
+    private void completeWhenIdle(CompletableFuture<Boolean> ended) {
+        if (outbox.isIdle() || ended.isDone()) {
+            ended.complete(true);
+        } else {
+            timer.after(DELIVERY_RETRY_NANOS, () -> completeWhenIdle(ended));
+        }
+    }
+
+    /** The unsubscription can be stuck at a paused leader while the next one waits for this client. */
+    private void askUntil(CompletableFuture<Boolean> ended) {
+        timer.after(ASK_NANOS, () -> {
+            if (!ended.isDone() && canDeliver()) {
+                subscriber.askForRecovery().whenComplete((answer, failure) -> askUntil(ended));
+            }
+        });
     }
 }

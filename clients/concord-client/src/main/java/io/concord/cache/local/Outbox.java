@@ -47,6 +47,9 @@ final class Outbox {
     /** Beyond its timeout, a notice may wait for a lease from one leader, and for a lease from the next. */
     private static final long EXTENSION_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(3 * Subscribe.LEASE_MILLIS);
 
+    /** A notice that keeps failing, for example at the rate limit, gets no extension. */
+    private static final int FAILED_ATTEMPTS_MAX = 3;
+
     /** The notices that can share a request. */
     private static final class Lane {
         final Deque<PendingNotice> ready = new ArrayDeque<>();
@@ -103,7 +106,9 @@ final class Outbox {
 
     /** While the cluster renews leases, the other instances answer from memory. A writer that gave up would let them return stale values. */
     private void expire(PendingNotice pending, long extensionNanos) {
-        if (extensionNanos <= 0 || !subscriber.isServed() || (pending.hasFailed && pending.term == subscriber.term())) {
+        if (extensionNanos <= 0
+                || !subscriber.isServed()
+                || (pending.failedAttempts.get() >= FAILED_ATTEMPTS_MAX && pending.term == subscriber.term())) {
             pending.timeOut(subscriber.connection.timeout());
         } else if (!pending.confirmed.isDone()) {
             timer.after(RETRY_NANOS, () -> expire(pending, extensionNanos - RETRY_NANOS));
@@ -143,7 +148,9 @@ final class Outbox {
     }
 
     private void enqueue(PendingNotice pending, long term) {
-        pending.hasFailed = false;
+        if (term != pending.term) {
+            pending.failedAttempts.set(0);
+        }
         pending.term = term;
         synchronized (this) {
             (pending.awaits ? awaiting : announcing).ready.add(pending);
@@ -254,14 +261,14 @@ final class Outbox {
             var lane = request.lane();
             lane.underWay.removeIf(other -> other == request);
             lane.last = lane.last == request ? null : lane.last;
-        }
-        if (!isConfirmed && !request.ends().isEmpty()) {
-            end(request.ends(), END_RETRY_NANOS);
+            if (!isConfirmed && !request.ends().isEmpty()) {
+                end(request.ends(), END_RETRY_NANOS);
+            }
         }
         sendNext();
         for (var pending : request.pendingNotices()) {
             pending.isUnderWay = outcome instanceof BatchOutcome.Failed failed && failed.isUnconfirmed();
-            pending.hasFailed = !pending.isUnderWay;
+            pending.failedAttempts.addAndGet(pending.isUnderWay ? 0 : 1);
             if (isConfirmed || isRefused) {
                 pending.confirmed.complete(isConfirmed ? request.term() : REFUSED);
             } else {
@@ -278,21 +285,23 @@ final class Outbox {
                         .completeExceptionally(new UnavailableException("the leader has changed", null)));
     }
 
+    /** Resends the notices that are probably stuck at a member. The first copy of an announcement could arrive after its end, so that one stays. */
+    void resend() {
+        for (var request : underWay()) {
+            if (request.pendingNotices().stream().allMatch(pending -> pending.notice.announcement() == Notice.PLAIN)) {
+                request.answer().completeExceptionally(new UnavailableException("the member does not answer", null));
+            }
+        }
+    }
+
     private synchronized List<Request> underWay() {
         return Stream.concat(announcing.underWay.stream(), awaiting.underWay.stream())
                 .toList();
     }
 
-    /** Sends the waiting ends. Completes when the requests under way have ended. */
-    CompletableFuture<?> flush() {
-        synchronized (this) {
-            endsDueNanos = subscriber.connection.nanoTime();
-            announcing.last = null;
-            awaiting.last = null;
-        }
-        sendNext();
-        return CompletableFuture.allOf(underWay().stream().map(Request::answer).toArray(CompletableFuture<?>[]::new))
-                .handle((done, failure) -> true);
+    /** Returns whether the leader has all notices and ends. */
+    synchronized boolean isIdle() {
+        return open.isEmpty() && ends.isEmpty() && underWay().isEmpty();
     }
 
     /** Fails the open notices, because the timer runs no more. */

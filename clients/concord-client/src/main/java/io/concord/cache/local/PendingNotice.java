@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** A notice on its way through the {@link Outbox}. */
@@ -24,8 +25,8 @@ final class PendingNotice {
 
     volatile long term;
     volatile boolean isUnderWay;
-    /** Whether the last attempt has failed, for another reason than a late subscriber. */
-    volatile boolean hasFailed;
+    /** Counts the attempts in its term that have failed, for another reason than a late subscriber. */
+    final AtomicInteger failedAttempts = new AtomicInteger();
 
     volatile @Nullable Throwable failure;
 

@@ -34,6 +34,9 @@ final class SharedAnnouncement {
     // Guarded by this.
     private final Set<Commit> committing = new LinkedHashSet<>();
     private boolean isWatching;
+    /** While one commit is slow, the next ones probably are, too. */
+    private int slowCommits;
+
     private @Nullable Use present;
     private boolean isBeginning;
     private long busyNanos;
@@ -85,10 +88,10 @@ final class SharedAnnouncement {
             }
         }
 
-        /** Notes that the database has answered. Returns the announcement that the caller must end, if there is one. */
+        /** Call it once, when the database has answered. Returns the announcement that the caller must end, if there is one. */
         @Nullable Announced finish() {
             synchronized (SharedAnnouncement.this) {
-                committing.remove(this);
+                slowCommits -= committing.remove(this) ? 0 : 1;
             }
             own.complete(null);
             return own.join();
@@ -129,6 +132,7 @@ final class SharedAnnouncement {
                 .filter(commit -> now - commit.beganNanos >= SLOW_NANOS)
                 .toList();
         slow.forEach(committing::remove);
+        slowCommits += slow.size();
         watch();
         return slow;
     }
@@ -141,6 +145,9 @@ final class SharedAnnouncement {
         synchronized (this) {
             boolean isBusy = pace.noteCommit(now);
             busyNanos = isBusy ? now : busyNanos;
+            if (slowCommits > 0) {
+                return null;
+            }
             var known = present;
             boolean isYoung = known != null && now - known.beganNanos < AGE_NANOS_MAX;
             if (known != null && isYoung && known.announced.caches.containsAll(caches)) {

@@ -12,6 +12,7 @@ import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,9 @@ final class Subscriber {
     interface Listener {
         /** Reports that the stamp, the term or the recovery may have changed. */
         void stepped();
+
+        /** Reports that a renewal got no answer, so that the next requests go to another member. */
+        void stalled();
 
         /** Reports that the cluster has an unsubscription. Completes when the client may stop. */
         CompletionStage<?> left();
@@ -228,12 +232,27 @@ final class Subscriber {
         return result;
     }
 
-    private void send(SubscriberState asking, Sent sent) {
+    private CompletionStage<?> send(SubscriberState asking, Sent sent) {
         var request = asking.encoded(sent);
         var answer = request instanceof BatchOperation.Changes changes
                 ? connection.changes(changes)
                 : connection.toLeader(sent.listen());
-        answer.whenComplete((outcome, failure) -> answered(asking, sent, outcome));
+        return answer.whenComplete((outcome, failure) -> {
+            answered(asking, sent, outcome);
+            if (failure != null && sent.listen().renews()) {
+                listener.stalled();
+            }
+        });
+    }
+
+    /** Asks the leader for a recovery, and reports the last delivery. Like a renewal, it leaves a silent member sooner than other requests do. */
+    CompletionStage<?> askForRecovery() {
+        var asking = state;
+        Sent sent;
+        synchronized (this) {
+            sent = asking.of(List.of(), true, connection.nanoTime());
+        }
+        return send(asking, sent);
     }
 
     private Runnable leaving(Subscribe unsubscription) {

@@ -139,6 +139,25 @@ class FleetSimulationTest {
     }
 
     @Test
+    void a_first_load_beside_a_recovery_does_not_outlast_an_eviction_at_the_old_leader() {
+        var bystander = calling(page);
+        var writer = calling(rice);
+        writer.connection.atOldLeaderUntil = Long.MAX_VALUE;
+        application.members.restartLeader();
+        world.run(900);
+
+        bystander.call(tea);
+        world.run(50);
+        var evicted = writer.change(tea, Change.EVICT);
+        world.run(50);
+        writer.connection.atOldLeaderUntil = 0;
+        world.run(3_000);
+        bystander.call(tea);
+
+        assertThat(evicted).isCompletedWithValueMatching(millis -> millis < 50);
+    }
+
+    @Test
     void concurrent_evictions_share_their_rounds() {
         var fleet = Stream.generate(() -> calling(rice)).limit(100).toList();
         long polls = application.members.polls;

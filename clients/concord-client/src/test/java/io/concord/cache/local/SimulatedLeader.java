@@ -137,17 +137,17 @@ final class SimulatedLeader {
                 real.position(),
                 real.active() || (isNewTerm && world.has(Bug.REMOVED_KEEPS_VALUES)),
                 world.has(Bug.NEW_LEADER_ALLOWS_STORES) ? 0 : real.recovery(),
-                real.caches().stream().map(this::withBugs).toList(),
+                real.caches().stream().map(cache -> withBugs(cache, request)).toList(),
                 real.tags());
     }
 
-    private PolledCache withBugs(PolledCache real) {
+    private PolledCache withBugs(PolledCache real, Listen request) {
         var noticed = real.noticed();
         var slots = noticed.slots().stream()
                 .filter(slot -> !(world.has(Bug.STORE_LOAD_FROM_BLOCKED_TIME) && numbersOfEnds.contains(slot.stamp())))
                 .toList();
-        boolean keeps =
-                noticed.all() == 1 && (world.has(Bug.NEWCOMER_KEEPS_VALUES) || world.has(Bug.REMOVED_KEEPS_VALUES));
+        boolean keeps = request.seen().term() != board.term()
+                && (world.has(Bug.NEWCOMER_KEEPS_VALUES) || world.has(Bug.REMOVED_KEEPS_VALUES));
         return new PolledCache(
                 real.namespace(),
                 real.relayed() || world.has(Bug.SHARED_ENTRY_IN_DIRECT_CACHE),

@@ -34,6 +34,9 @@ final class Journal {
 
     private long newestForgotten = EARLIER;
     private long number = EARLIER;
+    /** Earlier leaders can have had notices up to this number. */
+    private long earlierUntil = EARLIER;
+
     private int size;
 
     /** @param caches those that can have had notices of earlier leaders */
@@ -65,6 +68,11 @@ final class Journal {
         return number;
     }
 
+    /** Notes that a writer may have used an earlier leader until now. A client that adds a cache later must drop the loads up to here. */
+    void dateEarlierNotices() {
+        earlierUntil = add(null, List.of());
+    }
+
     /** Frees the memory of the caches that the cluster has forgotten. Opening one again invalidates its values. */
     void retain(Predicate<Namespace> isOpen) {
         if (forgotten.size() > 2 * SIZE_MAX) {
@@ -86,7 +94,8 @@ final class Journal {
             for (var cache : caches) {
                 long last = forgotten.getOrDefault(cache, 0L);
                 if (last > seen) {
-                    found.computeIfAbsent(cache, first -> new Keys()).clearAsPrecaution(last);
+                    found.computeIfAbsent(cache, first -> new Keys())
+                            .clearAsPrecaution(seen < EARLIER ? Math.max(last, earlierUntil) : last);
                 }
             }
         }

@@ -135,6 +135,9 @@ public final class NoticeBoard {
             returned.put(client, relay(client, blocked, nowMillis));
         }
         boolean hasFreed = recovery != null && recovery.heard(client, request.delivered());
+        if (hasFreed) {
+            journal.dateEarlierNotices();
+        }
         endRecoveryIfOver();
         return hasFreed;
     }
