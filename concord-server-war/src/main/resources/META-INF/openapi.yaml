@@ -6680,6 +6680,11 @@ components:
         clears: { type: integer, format: int64, description: How often the instances cleared the cache }
         unavailable: { type: integer, format: int64, description: Calls that met an outage or a refused token }
         wrongHits: { type: integer, format: int64, description: Cached values that `verify` has found to be wrong }
+        droppedByEviction: { type: integer, format: int64, description: Local values that were dropped by an eviction or a put }
+        droppedByClear: { type: integer, format: int64, description: Local values that were dropped by a clear }
+        droppedAsAmbiguous: { type: integer, format: int64, description: Local values that were dropped because a changed key may equal theirs }
+        droppedByRollback: { type: integer, format: int64, description: Local values that were dropped because the transaction of their load did not commit }
+        droppedAsPrecaution: { type: integer, format: int64, description: Local values that were dropped because an eviction may have been lost }
     CacheSetting:
       type: object
       required: [name, value, origin]
@@ -6750,6 +6755,7 @@ components:
       required: [known, questions]
       properties:
         known: { type: boolean, description: "If false, the next report should have all caches" }
+        pauseMillis: { type: integer, format: int64, description: The shortest pause before a report that only looks for further questions }
         lacking:
           description: The permissions that the caller lacks in the reported caches
           type: array

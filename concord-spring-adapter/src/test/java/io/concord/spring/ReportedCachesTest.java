@@ -121,7 +121,8 @@ class ReportedCachesTest {
                         .hasEntrySatisfying(
                                 "version", version -> assertThat(version).matches("\\d.*"));
             }
-            assertThat(counts("local", "removed", "clears")).containsExactly(1L, 1L);
+            assertThat(counts("local", "removed", "clears", "droppedByEviction", "droppedByClear"))
+                    .containsExactly(1L, 1L, 1L, 0L);
             assertThat(counts("unstorable", "notStored")).containsExactly(1L);
             assertThat(counts("brief", "expired", "evicted")).containsExactly(1L, 0L);
             assertThat(counts("small", "evicted")).doesNotContain(0L);

@@ -6,10 +6,10 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.NearCacheStatistics;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -130,43 +130,69 @@ public final class LocalCache implements NearCacheStatistics {
         return false;
     }
 
+    /** Drops values for a change by the application. */
     void drop(int fingerprint) {
-        values.invalidate(fingerprint, Long.MAX_VALUE);
+        drop(fingerprint, reasonOfChange(fingerprint));
+    }
+
+    void drop(int fingerprint, DropReason reason) {
+        values.invalidate(fingerprint, Long.MAX_VALUE, reason);
+    }
+
+    private DropReason reasonOfChange(int fingerprint) {
+        boolean isOfOtherKeys = fingerprint == ANY_KEY;
+        for (var versions : versionsByPrefix.values()) {
+            isOfOtherKeys |= fingerprint == versions.fingerprint();
+        }
+        return isOfOtherKeys ? DropReason.AMBIGUOUS_KEY : DropReason.EVICTED;
     }
 
     boolean drop(Object key, Object value) {
-        return values.remove(key, value);
+        return drop(key, value, DropReason.EVICTED);
     }
 
+    boolean drop(Object key, Object value, DropReason reason) {
+        return values.remove(key, value, reason);
+    }
+
+    /** Drops all values for a clear by the application. */
     void dropAll() {
-        values.invalidateAll(Long.MAX_VALUE);
+        dropAll(DropReason.CLEARED);
+    }
+
+    void dropAll(DropReason reason) {
+        values.invalidateAll(Long.MAX_VALUE, reason);
     }
 
     /** No invalidation arrives any more, but calls can still be under way. */
     void close() {
         isClosed = true;
-        dropAll();
+        values.clear();
     }
 
     void invalidate(int fingerprint, long stamp) {
-        invalidate(new Slot(fingerprint, stamp));
+        invalidate(fingerprint, stamp, DropReason.EVICTED);
+    }
+
+    void invalidate(int fingerprint, long stamp, DropReason reason) {
+        invalidate(new Slot(fingerprint, stamp), reason);
     }
 
     /** Records before it removes, so that a concurrent {@link #keep} is either refused or undone. */
-    private void invalidate(Slot slot) {
+    private void invalidate(Slot slot, DropReason reason) {
         changed.record(slot.fingerprint(), slot.stamp(), slot.digest());
-        values.invalidate(slot.fingerprint(), slot.stamp(), slot.digest());
+        values.invalidate(slot.fingerprint(), slot.stamp(), slot.digest(), reason);
     }
 
-    void invalidateAll(long stamp) {
+    private void invalidateAll(long stamp, DropReason reason) {
         changed.recordAll(stamp);
-        values.invalidateAll(stamp);
+        values.invalidateAll(stamp, reason);
     }
 
     /** Applies invalidations whose stamps are converted already. Each name also concerns the keys that may be equal to its key. */
-    void invalidate(Invalidated names) {
+    void invalidate(Invalidated names, DropReason reasonOfAll) {
         if (names.all() != 0) {
-            invalidateAll(names.all());
+            invalidateAll(names.all(), reasonOfAll);
         }
         long ofAnyKey = 0;
         for (var slot : names.slots()) {
@@ -175,7 +201,7 @@ public final class LocalCache implements NearCacheStatistics {
             }
         }
         if (ofAnyKey != 0) {
-            invalidate(ANY_KEY, ofAnyKey);
+            invalidate(ANY_KEY, ofAnyKey, DropReason.AMBIGUOUS_KEY);
         }
         if (names.all() != 0) {
             ownChanges.clear();
@@ -184,7 +210,7 @@ public final class LocalCache implements NearCacheStatistics {
 
     /** Returns whether the name may stand for any ambiguous key. */
     private boolean invalidateName(Slot slot) {
-        invalidate(slot);
+        invalidate(slot, DropReason.EVICTED);
         int name = slot.fingerprint();
         long stamp = slot.stamp();
         var hash = ownChanges.remove(name);
@@ -195,21 +221,22 @@ public final class LocalCache implements NearCacheStatistics {
         for (var versions : versionsByPrefix.values()) {
             isVersion |= versions.isVersion(name);
             if (versions.isForeign(name)) {
-                invalidate(versions.fingerprint(), stamp);
+                invalidate(versions.fingerprint(), stamp, DropReason.AMBIGUOUS_KEY);
             }
         }
         return hash == null && !isVersion;
     }
 
     /**
-     * Returns the fingerprints that an announcement of these names concerns.
+     * Returns the fingerprints that an announcement of these names concerns. The names come first, so their values count as evicted.
      *
      * @param names empty for all keys
      */
     Set<Long> announced(Collection<Integer> names) {
-        var keys = new HashSet<>(List.of(names.isEmpty() ? ChangedKeys.ALL : ANY_KEY));
+        var keys = new LinkedHashSet<Long>();
+        names.forEach(name -> keys.add((long) name));
+        keys.add(names.isEmpty() ? ChangedKeys.ALL : ANY_KEY);
         for (int name : names) {
-            keys.add((long) name);
             for (var versions : versionsByPrefix.values()) {
                 if (versions.isForeign(name)) {
                     keys.add((long) versions.fingerprint());
@@ -238,9 +265,9 @@ public final class LocalCache implements NearCacheStatistics {
 
     private void invalidateAnnounced(long key, LongSupplier stamp) {
         if (key == ChangedKeys.ALL) {
-            invalidateAll(stamp.getAsLong());
+            invalidateAll(stamp.getAsLong(), DropReason.CLEARED);
         } else {
-            invalidate((int) key, stamp.getAsLong());
+            invalidate((int) key, stamp.getAsLong(), reasonOfChange((int) key));
         }
     }
 
@@ -277,13 +304,17 @@ public final class LocalCache implements NearCacheStatistics {
 
     public void countIn(CacheActivity activity) {
         activity.include(Count.HITS, hits::sum);
-        activity.include(Count.EVICTED, values::evictions);
-        activity.include(Count.EXPIRED, values::expiries);
+        activity.includeDrops(values::drops);
     }
 
     /** Returns how many values were removed to make room. */
     public long evictions() {
-        return values.evictions();
+        return values.drops(DropReason.SIZE);
+    }
+
+    @Override
+    public long localDrops(DropReason reason) {
+        return values.drops(reason);
     }
 
     @Override

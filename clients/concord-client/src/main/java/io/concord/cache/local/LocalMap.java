@@ -3,6 +3,7 @@ package io.concord.cache.local;
 import io.concord.cache.near.EvictionOrder;
 import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated.Slot;
+import io.concord.jcache.api.DropReason;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -36,12 +37,11 @@ final class LocalMap {
     private final NavigableSet<Entry> byExpiry = new TreeSet<>((a, b) ->
             a.dueNanos == b.dueNanos ? Long.compare(a.number, b.number) : Long.signum(a.dueNanos - b.dueNanos));
     private final EvictionOrder<Entry> order = new EvictionOrder<>();
+    private final long[] drops = new long[DropReason.values().length];
     private long weightMax = Long.MAX_VALUE;
     private long weight;
     private long puts;
     private long size;
-    private long evictions;
-    private long expiries;
     private long newestStamp = Long.MIN_VALUE;
     private long maxAgeNanos = NEVER_NANOS;
 
@@ -224,7 +224,7 @@ final class LocalMap {
         }
         synchronized (this) {
             if (byKey.get(new SameKey(spared)) == spared) {
-                drop(spared);
+                drop(spared, DropReason.EVICTED);
             }
         }
         return false;
@@ -251,30 +251,30 @@ final class LocalMap {
             entry.key = replaced.key;
             if (!replaced.removed) {
                 unlink(replaced);
+                countDrops(DropReason.EXPIRED, replaced.isLive(nowNanos) ? 0 : 1);
             }
         }
         while (size >= entriesMax || weight > weightMax - entry.weight) {
-            drop(order.victim());
-            evictions++;
+            drop(order.victim(), DropReason.SIZE);
         }
         link(entry, nowNanos);
         return true;
     }
 
     /** Returns whether the key had an entry with this very value. */
-    synchronized boolean remove(Object key, @Nullable Object value) {
+    synchronized boolean remove(Object key, @Nullable Object value, DropReason reason) {
         var entry = byKey.get(key);
-        return entry != null && entry.value == value && drop(entry);
+        return entry != null && entry.value == value && drop(entry, reason);
     }
 
     /** Removes the entries that have this fingerprint and a lower stamp. */
-    void invalidate(int fingerprint, long stamp) {
-        invalidate(fingerprint, stamp, Slot.NO_DIGEST);
+    void invalidate(int fingerprint, long stamp, DropReason reason) {
+        invalidate(fingerprint, stamp, Slot.NO_DIGEST, reason);
     }
 
-    /** Like {@link #invalidate(int, long)}, but spares the entries whose values have this digest. */
-    synchronized void invalidate(int fingerprint, long stamp, long digest) {
-        dropOlder(byFingerprint.getOrDefault(fingerprint, Set.of()), stamp, digest);
+    /** Like {@link #invalidate(int, long, DropReason)}, but spares the entries whose values have this digest. */
+    synchronized void invalidate(int fingerprint, long stamp, long digest, DropReason reason) {
+        dropOlder(byFingerprint.getOrDefault(fingerprint, Set.of()), stamp, digest, reason);
     }
 
     synchronized long count(int fingerprint, long nowNanos) {
@@ -284,12 +284,18 @@ final class LocalMap {
     }
 
     /** Removes the entries that have a lower stamp. */
-    synchronized void invalidateAll(long stamp) {
+    synchronized void invalidateAll(long stamp, DropReason reason) {
         if (newestStamp >= stamp) {
-            dropOlder(byKey.values(), stamp, Slot.NO_DIGEST);
+            dropOlder(byKey.values(), stamp, Slot.NO_DIGEST, reason);
             return;
         }
+        countDrops(reason, size);
         // A writer waits for this, and single removals from a large cache would take too long.
+        clear();
+    }
+
+    /** Removes all entries, and counts no drops. */
+    synchronized void clear() {
         byKey.clear();
         byFingerprint.clear();
         byExpiry.clear();
@@ -322,8 +328,7 @@ final class LocalMap {
                 byExpiry.remove(entry);
                 schedule(entry, nowNanos);
             } else {
-                drop(entry);
-                expiries++;
+                drop(entry, DropReason.EXPIRED);
             }
         }
     }
@@ -338,30 +343,33 @@ final class LocalMap {
         return size;
     }
 
-    /** Returns how many entries were removed to make room. */
-    synchronized long evictions() {
-        return evictions;
+    // Justification: an array counts without an allocation, and the positions are never stored.
+    @SuppressWarnings("EnumOrdinal")
+    synchronized long drops(DropReason reason) {
+        return drops[reason.ordinal()];
     }
 
-    synchronized long expiries() {
-        return expiries;
+    @SuppressWarnings("EnumOrdinal") // Like the method above.
+    private void countDrops(DropReason reason, long number) {
+        drops[reason.ordinal()] += number;
     }
 
-    private void dropOlder(Collection<Entry> entries, long stamp, long spared) {
+    private void dropOlder(Collection<Entry> entries, long stamp, long spared, DropReason reason) {
         for (var entry : List.copyOf(entries)) {
             if (entry.stamp < stamp && !entry.spare(spared)) {
-                drop(entry);
+                drop(entry, reason);
             }
         }
     }
 
-    private boolean drop(Entry entry) {
+    private boolean drop(Entry entry, DropReason reason) {
         if (entry.removed) {
             return false;
         }
         entry.removed = true;
         byKey.remove(new SameKey(entry), entry);
         unlink(entry);
+        countDrops(reason, 1);
         return true;
     }
 

@@ -3,6 +3,7 @@ package io.concord.cache.local;
 import io.concord.cache.store.Relay;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
+import io.concord.jcache.api.DropReason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -84,7 +85,7 @@ final class NoticeKeys {
             var slots = new ArrayList<Invalidated.Slot>(entry.getValue().size());
             entry.getValue().forEach((name, digest) -> slots.add(new Invalidated.Slot(name, tick, digest)));
             entry.getKey().cursor.ownTick = tick;
-            entry.getKey().invalidate(new Invalidated(slots.isEmpty() ? tick : 0, slots));
+            entry.getKey().invalidate(new Invalidated(slots.isEmpty() ? tick : 0, slots), DropReason.CLEARED);
         }
     }
 }

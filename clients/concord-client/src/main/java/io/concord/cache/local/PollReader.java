@@ -6,6 +6,7 @@ import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.PolledCache;
 import io.concord.core.operation.Position;
 import io.concord.core.protocol.batch.BatchOutcome.PollResponse;
+import io.concord.jcache.api.DropReason;
 import io.concord.transport.StoreConnection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,7 +82,7 @@ final class PollReader {
         for (var cache : open.values()) {
             cache.cursor.reset();
             cache.changed.setForeign(Set.of());
-            cache.dropAll();
+            cache.dropAll(DropReason.PRECAUTION);
         }
     }
 
@@ -168,12 +169,18 @@ final class PollReader {
 
     private boolean apply(LocalCache cache, PolledCache polled, Position at, Tick now) {
         var seen = positionOf(cache);
-        var logged = after(withMissedMaxAge(cache, polled.logged()), seen.stamp(), stampsOf(cache, now));
+        var widened = withMissedMaxAge(cache, polled.logged());
+        var logged = after(widened, seen.stamp(), stampsOf(cache, now));
         var noticed = after(polled.noticed(), seen.numberIn(at.term()), number -> tickOf(cache, number, now));
-        cache.invalidate(logged);
-        cache.invalidate(noticed);
+        cache.invalidate(logged, widened.all() > polled.logged().all() ? DropReason.PRECAUTION : reasonOfAll(widened));
+        cache.invalidate(noticed, reasonOfAll(polled.noticed()));
         describe(cache, polled, at, now);
         return !logged.isEmpty() || !noticed.isEmpty();
+    }
+
+    /** Needs the cluster's own stamps, because the notices of one answer share their tick. */
+    private static DropReason reasonOfAll(Invalidated received) {
+        return received.isPrecaution() ? DropReason.PRECAUTION : DropReason.CLEARED;
     }
 
     /** Takes the parts of an answer that replace those of the one before. */
@@ -212,7 +219,7 @@ final class PollReader {
     private void applyTags(LocalCache cache, Invalidated tags, Tick now) {
         var own = after(tags, positionOf(cache).stamp(), stampsOf(cache, now));
         if (own.all() != 0) {
-            cache.invalidate(LocalCache.ANY_TAG, own.all());
+            cache.invalidate(LocalCache.ANY_TAG, own.all(), DropReason.PRECAUTION);
         }
         own.slots().forEach(slot -> cache.invalidate(slot.fingerprint(), slot.stamp()));
     }

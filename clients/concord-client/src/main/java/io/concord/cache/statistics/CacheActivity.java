@@ -4,6 +4,7 @@ import io.concord.core.protocol.client.CacheCounts;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.protocol.readable.EntryQuery;
+import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.spi.Failures;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,25 @@ public final class CacheActivity {
     /** Adds the counter of another class to the totals. */
     public void include(Count count, LongSupplier total) {
         others.merge(count, total, (one, other) -> () -> one.getAsLong() + other.getAsLong());
+    }
+
+    /** Adds the counters of dropped local values to the totals. */
+    public void includeDrops(ToLongFunction<DropReason> totals) {
+        for (var reason : DropReason.values()) {
+            include(countOf(reason), () -> totals.applyAsLong(reason));
+        }
+    }
+
+    private static Count countOf(DropReason reason) {
+        return switch (reason) {
+            case EVICTED -> Count.DROPPED_BY_EVICTION;
+            case CLEARED -> Count.DROPPED_BY_CLEAR;
+            case EXPIRED -> Count.EXPIRED;
+            case SIZE -> Count.EVICTED;
+            case AMBIGUOUS_KEY -> Count.DROPPED_AS_AMBIGUOUS;
+            case ROLLBACK -> Count.DROPPED_BY_ROLLBACK;
+            case PRECAUTION -> Count.DROPPED_AS_PRECAUTION;
+        };
     }
 
     /** Turns a counted hit into a miss, because the caller cannot use the value. */

@@ -20,4 +20,9 @@ public interface NearCacheStatistics {
     default long localEntries() {
         return 0;
     }
+
+    /** Returns how many {@link Values#LOCAL local} values were dropped for a reason. */
+    default long localDrops(DropReason reason) {
+        return 0;
+    }
 }

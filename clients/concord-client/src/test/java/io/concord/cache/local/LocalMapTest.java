@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cache.local.LocalMap.Entry;
 import io.concord.core.model.Key;
+import io.concord.jcache.api.DropReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,7 +36,7 @@ class LocalMapTest {
         assertThat(IntStream.range(0, 80)).allMatch(this::has);
         assertThat(has(4_999)).isTrue();
         assertThat(IntStream.range(0, 5_000).filter(this::has)).hasSize(100);
-        assertThat(map.evictions()).isEqualTo(4_900);
+        assertThat(map.drops(DropReason.SIZE)).isEqualTo(4_900);
     }
 
     @Test
@@ -66,7 +67,8 @@ class LocalMapTest {
 
         assertThat(has("alice")).isTrue();
         assertThat(map.size()).isEqualTo(3);
-        assertThat(map.evictions()).isZero();
+        assertThat(map.drops(DropReason.EXPIRED)).isEqualTo(99);
+        assertThat(map.drops(DropReason.SIZE)).isZero();
     }
 
     @Test
@@ -90,7 +92,7 @@ class LocalMapTest {
         first.items().add("spade");
         comparisons.set(0);
 
-        map.invalidate(7, 2);
+        map.invalidate(7, 2, DropReason.EVICTED);
 
         assertThat(has(new Basket(List.of(), comparisons))).isFalse();
         assertThat(comparisons)
@@ -117,17 +119,17 @@ class LocalMapTest {
             long stamp = step / 10 + random.nextInt(20);
             int kind = random.nextInt(100);
             if (kind == 0) {
-                map.invalidateAll(stamp);
+                map.invalidateAll(stamp, DropReason.CLEARED);
                 model.values().removeIf(entry -> entry.stamp() < stamp);
             } else if (kind < 20) {
-                map.invalidate(fingerprint, stamp);
+                map.invalidate(fingerprint, stamp, DropReason.EVICTED);
                 model.values()
                         .removeIf(entry -> entry.stamp() < stamp
                                 && IntStream.of(entry.fingerprints()).anyMatch(own -> own == fingerprint));
             } else if (kind < 30) {
-                assertThat(map.remove(key, "another value")).isFalse();
+                assertThat(map.remove(key, "another value", DropReason.EVICTED)).isFalse();
                 var removed = model.remove(key);
-                assertThat(map.remove(key, removed == null ? null : removed.value()))
+                assertThat(map.remove(key, removed == null ? null : removed.value(), DropReason.EVICTED))
                         .isEqualTo(removed != null);
             } else {
                 var entry = entry(key, stamp, fingerprint, random.nextInt(30));
@@ -154,7 +156,7 @@ class LocalMapTest {
             map.put(entry(i % 150, stamp, i, -1), now, old -> begun.get() == stamp);
             if (i % 200 == 0) {
                 long next = begun.incrementAndGet();
-                map.invalidate(-1, next);
+                map.invalidate(-1, next, DropReason.EVICTED);
                 finished.accumulateAndGet(next, Math::max);
             }
             long oldest = finished.get();

@@ -1,6 +1,7 @@
 package io.concord.cdi.internal;
 
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.NearCacheStatistics;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -49,6 +50,11 @@ public class CacheMetrics {
         gauge("cache.local.hits", tag, near::localHits);
         gauge("cache.local.entries", tag, near::localEntries);
         gauge("cache.stale.hits", tag, near::staleHits);
+        for (var reason : DropReason.values()) {
+            gauge(
+                    new MetricID("cache.local.drops", tag, new Tag("reason", reason.tagValue())),
+                    () -> near.localDrops(reason));
+        }
         var manager = cache.getCacheManager().unwrap(ConcordCaches.class);
         gauge(
                 "cache.token.remaining",
@@ -61,13 +67,16 @@ public class CacheMetrics {
         }
     }
 
-    /** A reopened cache replaces the source of its gauge. */
     private void gauge(String name, Tag tag, Supplier<Long> source) {
-        var id = new MetricID(name, tag);
+        gauge(new MetricID(name, tag), source);
+    }
+
+    /** A reopened cache replaces the source of its gauge. */
+    private void gauge(MetricID id, Supplier<Long> source) {
         if (sources.put(id, source) == null) {
             // Open Liberty drops the tags of a gauge that is registered by its id.
             Objects.requireNonNull(registry)
-                    .gauge(name, () -> sources.getOrDefault(id, source).get(), tag);
+                    .gauge(id.getName(), () -> sources.getOrDefault(id, source).get(), id.getTagsAsArray());
         }
     }
 

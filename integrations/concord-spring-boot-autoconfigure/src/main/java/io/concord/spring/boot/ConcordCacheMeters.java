@@ -2,6 +2,7 @@ package io.concord.spring.boot;
 
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.DropReason;
 import io.concord.jcache.api.NearCacheStatistics;
 import io.concord.spring.ConcordSpringCache;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -9,6 +10,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.binder.cache.CacheMeterBinder;
+import java.util.Objects;
 import javax.cache.management.CacheStatisticsMXBean;
 import org.jspecify.annotations.Nullable;
 
@@ -71,12 +73,29 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordCache<?, ?>> {
                 .register(registry);
         if (cache != null) {
             bindOwnCounters(cache, getTagsWithCacheName(), registry);
+        } else {
+            bindDrops(Objects.requireNonNull(getCache()), getTagsWithCacheName(), registry);
+        }
+    }
+
+    /** Unwraps at each read, because a cache can get its local values after its meters. */
+    private static void bindDrops(ConcordCache<?, ?> entries, Iterable<Tag> tags, MeterRegistry registry) {
+        for (var reason : DropReason.values()) {
+            FunctionCounter.builder(
+                            "cache.local.drops",
+                            entries,
+                            own -> own.unwrap(NearCacheStatistics.class).localDrops(reason))
+                    .tags(tags)
+                    .tag("reason", reason.tagValue())
+                    .description("Local values that the cache " + entries.getName() + " has dropped")
+                    .register(registry);
         }
     }
 
     static void bindOwnCounters(ConcordSpringCache cache, Iterable<Tag> tags, MeterRegistry registry) {
         var name = cache.getName();
         var near = cache.getNativeCache().unwrap(NearCacheStatistics.class);
+        bindDrops(cache.getNativeCache(), tags, registry);
         FunctionCounter.builder("cache.local.hits", near, NearCacheStatistics::localHits)
                 .tags(tags)
                 .description("Hits of the cache " + name + " that needed no request to the cluster")

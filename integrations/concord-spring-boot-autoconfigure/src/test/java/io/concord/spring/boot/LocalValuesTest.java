@@ -73,6 +73,15 @@ class LocalValuesTest {
                                     .functionCounter()
                                     .count())
                             .containsExactly(3.0, 1.0, 1.0, 0.0);
+
+                    cache.clear();
+
+                    assertThat(List.of("size", "cleared", "ambiguous-key"))
+                            .map(reason -> meters.get("cache.local.drops")
+                                    .tag("reason", reason)
+                                    .functionCounter()
+                                    .count())
+                            .containsExactly(1.0, 2.0, 0.0);
                 });
     }
 

@@ -22,7 +22,12 @@ public final class CacheCounts {
         REMOVED("removed"),
         CLEARS("clears"),
         UNAVAILABLE("unavailable"),
-        WRONG_HITS("wrongHits");
+        WRONG_HITS("wrongHits"),
+        DROPPED_BY_EVICTION("droppedByEviction"),
+        DROPPED_BY_CLEAR("droppedByClear"),
+        DROPPED_AS_AMBIGUOUS("droppedAsAmbiguous"),
+        DROPPED_BY_ROLLBACK("droppedByRollback"),
+        DROPPED_AS_PRECAUTION("droppedAsPrecaution");
 
         private final String member;
 
@@ -43,9 +48,12 @@ public final class CacheCounts {
     }
 
     public static CacheCounts of(ToLongFunction<Count> numbers) {
-        return new CacheCounts(Arrays.stream(Count.values())
-                .mapToLong(count -> Math.max(0, Math.min(MAX, numbers.applyAsLong(count))))
-                .toArray());
+        var counts = Count.values();
+        var bounded = new long[counts.length];
+        for (int i = 0; i < counts.length; i++) {
+            bounded[i] = Math.max(0, Math.min(MAX, numbers.applyAsLong(counts[i])));
+        }
+        return new CacheCounts(bounded);
     }
 
     // Justification: a member keeps many of these, and the positions are never stored.
@@ -59,6 +67,9 @@ public final class CacheCounts {
     }
 
     public CacheCounts plus(CacheCounts more) {
+        if (more.isEmpty()) {
+            return this;
+        }
         return isEmpty() ? more : of(count -> get(count) + more.get(count));
     }
 
