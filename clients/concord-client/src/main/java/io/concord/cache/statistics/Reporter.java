@@ -193,7 +193,9 @@ public final class Reporter implements AutoCloseable {
             if (!news.isEmpty() || !answers.isEmpty()) {
                 return 0;
             }
-            return hurried > 0 ? SOON_MILLIS : InstanceReport.INTERVAL_MILLIS;
+            return hurried > 0
+                    ? Math.max(SOON_MILLIS, InstanceReportJson.pauseMillis(response))
+                    : InstanceReport.INTERVAL_MILLIS;
         }
     }
 

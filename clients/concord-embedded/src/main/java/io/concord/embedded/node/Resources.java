@@ -11,6 +11,7 @@ import io.concord.server.http.caches.CacheSearchResource;
 import io.concord.server.http.caches.CachedEntryResource;
 import io.concord.server.http.caches.EvictionResource;
 import io.concord.server.http.caches.MaxAgeResource;
+import io.concord.server.http.caches.ReportResource;
 import io.concord.server.http.cluster.BackupResource;
 import io.concord.server.http.cluster.ClusterResource;
 import io.concord.server.http.cluster.RestoreResource;
@@ -71,6 +72,7 @@ final class Resources {
             CachedEntryResource.class,
             CacheSearchResource.class,
             CacheResource.class,
+            ReportResource.class,
             EvictionResource.class,
             MaxAgeResource.class,
             BackupResource.class,

@@ -12,6 +12,7 @@ import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.protocol.client.InstanceReport.Table;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
+import io.concord.core.state.Subscriber;
 import io.concord.server.service.cache.CacheRemovals;
 import io.concord.server.service.cache.CacheReports;
 import io.concord.server.service.cache.CacheReports.User;
@@ -20,14 +21,13 @@ import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.function.Predicate;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,16 +39,28 @@ final class CacheJson {
 
     /** A holder or a subscriber. */
     private record Client(Author author, String name, String mode) {
-        boolean belongsTo(User user) {
-            return author.equals(user.author()) && user.instance().owns(name);
+        static Client of(Subscriber subscriber) {
+            return new Client(subscriber.author(), subscriber.client(), InstanceReport.Cache.LOCAL);
+        }
+
+        ClientKey key() {
+            return new ClientKey(CacheReports.Id.ofClient(author, name), mode);
+        }
+    }
+
+    /** Equal for all holders, or all subscribers, of one instance. */
+    private record ClientKey(CacheReports.Id instance, String mode) {
+        static ClientKey of(User user) {
+            return new ClientKey(user.id(), user.cache().mode());
         }
     }
 
     private final KeyspaceView view;
     private final CacheReports reports;
     private final long nowMillis;
-    private final List<Client> delays = new ArrayList<>();
-    private final Map<Client, Long> lagsMillis = new HashMap<>();
+    private final Map<ClientKey, Long> delays = new HashMap<>();
+    private final Map<ClientKey, Long> lagsMillis = new HashMap<>();
+    private final long slowMillis;
 
     CacheJson(KeyspaceView view, CacheReports reports) {
         this.view = view;
@@ -56,16 +68,18 @@ final class CacheJson {
         this.nowMillis = reports.host().millis();
         view.loans()
                 .delaysSince(view.timeMillis() - StoreFacts.RECENT_MINUTES * CacheTrend.MINUTE_MILLIS)
-                .forEach(late -> delays.add(new Client(late.author(), late.client(), COHERENT)));
+                .forEach(late -> delays.merge(new Client(late.author(), late.client(), COHERENT).key(), 1L, Long::sum));
         reports.host()
                 .lateSubscribers()
-                .forEach(late -> delays.add(new Client(late.author(), late.client(), InstanceReport.Cache.LOCAL)));
+                .forEach(late -> delays.merge(Client.of(late).key(), 1L, Long::sum));
         reports.host()
                 .lagsMillis()
                 .forEach((id, millis) -> view.subscriptions()
                         .find(id)
-                        .ifPresent(one -> lagsMillis.put(
-                                new Client(one.author(), one.client(), InstanceReport.Cache.LOCAL), millis)));
+                        .ifPresent(one -> lagsMillis.merge(Client.of(one).key(), millis, Math::max)));
+        // If all instances are slow, the network or the leader is to blame.
+        this.slowMillis =
+                Math.max(SLOW_MILLIS, lagsMillis.size() < 2 ? 0 : SLOW_FACTOR * Collections.min(lagsMillis.values()));
     }
 
     JsonObjectBuilder head() {
@@ -81,7 +95,9 @@ final class CacheJson {
     }
 
     JsonObjectBuilder detailed(NamespaceSummary summary, CacheRemovals removals) {
-        var users = reports.users(summary.namespace());
+        var users = reports.users(summary.namespace()).stream()
+                .sorted(Comparator.comparing(User::name))
+                .toList();
         var trend = reports.trend(summary.namespace(), nowMillis);
         var minutes = JSON.createArrayBuilder();
         for (int i = 0; i < CacheTrend.MINUTES; i++) {
@@ -90,8 +106,7 @@ final class CacheJson {
         var instances = JSON.createArrayBuilder();
         users.forEach(user -> instances.add(reporting(user)));
         unreported(summary.namespace(), users)
-                .forEach(client -> instances.add(withLag(instance(client.name(), client, "active"), client::equals)
-                        .add("delays", Collections.frequency(delays, client))));
+                .forEach(client -> instances.add(instance(client.name(), client, "active")));
         return overview(summary, users, trend)
                 .add("minutes", minutes)
                 .add("settings", CacheSettingsJson.of(summary, users))
@@ -163,8 +178,9 @@ final class CacheJson {
                 .add("hitRates", rates)
                 .add(
                         "delays",
-                        users.stream().mapToLong(this::delaysOf).sum()
-                                + delays.stream().filter(others::contains).count());
+                        keys(users, others)
+                                .mapToLong(one -> delays.getOrDefault(one, 0L))
+                                .sum());
         if (summary.eviction().maxAgeMillis() != 0) {
             cache.add(
                     MaxAgeResource.MAX_AGE,
@@ -174,50 +190,34 @@ final class CacheJson {
         trend.outageAt().ifPresent(minute -> cache.add("outageAt", minute(minute)));
         flag(cache, "noHits", trend.hasNoHits());
         flag(cache, "private", users.stream().anyMatch(user -> user.cache().isPrivate()));
-        return flag(
-                cache,
-                "slowInstance",
-                isSlow(client -> others.contains(client)
-                        || active.stream().anyMatch(user -> subscriberOf(user).test(client))));
+        return flag(cache, "slowInstance", keys(active, others).anyMatch(this::isSlow));
+    }
+
+    private static Stream<ClientKey> keys(List<User> users, List<Client> unreported) {
+        return Stream.concat(
+                users.stream().map(ClientKey::of),
+                unreported.stream().map(Client::key).distinct());
     }
 
     private static JsonObjectBuilder flag(JsonObjectBuilder json, String name, boolean isSet) {
         return isSet ? json.add(name, true) : json;
     }
 
-    private OptionalLong lagMillis(Predicate<Client> instance) {
-        return lagsMillis.entrySet().stream()
-                .filter(lag -> instance.test(lag.getKey()))
-                .mapToLong(Map.Entry::getValue)
-                .max();
-    }
-
-    private static Predicate<Client> subscriberOf(User user) {
-        return client -> user.cache().isLocal() && client.belongsTo(user);
-    }
-
-    /** If all instances are slow, the network or the leader is to blame. */
-    private boolean isSlow(Predicate<Client> instance) {
-        long own = lagMillis(instance).orElse(0);
-        return own >= SLOW_MILLIS
-                && (lagsMillis.size() == 1 || own >= SLOW_FACTOR * Collections.min(lagsMillis.values()));
-    }
-
-    private JsonObjectBuilder withLag(JsonObjectBuilder json, Predicate<Client> instance) {
-        lagMillis(instance).ifPresent(millis -> json.add("confirmMillis", millis));
-        return flag(json, "slow", isSlow(instance));
+    private boolean isSlow(ClientKey instance) {
+        return lagsMillis.getOrDefault(instance, 0L) >= slowMillis;
     }
 
     /** Returns the clients that writers wait for, and of which this member has no report. */
     private List<Client> unreported(Namespace namespace, List<User> users) {
+        var reported = users.stream().map(User::id).collect(Collectors.toSet());
         var holders = view.loans().holders().stream()
                 .filter(holder -> holder.namespaces().contains(namespace))
                 .map(holder -> new Client(holder.author(), holder.client(), COHERENT));
         var subscribers = view.subscriptions().all().stream()
                 .filter(subscriber -> subscriber.has(namespace))
-                .map(one -> new Client(one.author(), one.client(), InstanceReport.Cache.LOCAL));
+                .map(Client::of);
         return Stream.concat(holders, subscribers)
-                .filter(client -> users.stream().noneMatch(client::belongsTo))
+                .filter(client -> !reported.contains(client.key().instance()))
                 .distinct()
                 .toList();
     }
@@ -236,26 +236,21 @@ final class CacheJson {
                 .add("version", instance.version())
                 .add("lastContact", time(user.contactMillis()))
                 .add("localEntries", cache.localEntries())
-                .add("delays", delaysOf(user))
                 .add("recent", counts(user.recent()));
-        withLag(json, subscriberOf(user));
         return cache.problem().isEmpty() ? json : json.add("problem", cache.problem());
     }
 
-    private static JsonObjectBuilder instance(String id, Client client, String state) {
-        return JSON.createObjectBuilder()
+    private JsonObjectBuilder instance(String id, Client client, String state) {
+        var key = client.key();
+        var json = JSON.createObjectBuilder()
                 .add("id", id)
                 .add("name", ClientInstance.nameOf(client.name()))
                 .add("subject", client.author().subject())
                 .add("mode", client.mode())
-                .add("state", state);
-    }
-
-    private long delaysOf(User user) {
-        return delays.stream()
-                .filter(late ->
-                        late.belongsTo(user) && late.mode().equals(user.cache().mode()))
-                .count();
+                .add("state", state)
+                .add("delays", delays.getOrDefault(key, 0L));
+        Optional.ofNullable(lagsMillis.get(key)).ifPresent(millis -> json.add("confirmMillis", millis));
+        return flag(json, "slow", isSlow(key));
     }
 
     private static JsonObjectBuilder counts(CacheCounts counts) {

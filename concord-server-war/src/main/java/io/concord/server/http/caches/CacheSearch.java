@@ -23,9 +23,11 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -94,9 +96,11 @@ final class CacheSearch {
     CacheSearch addLocal(InstanceQuestions.Answers answers) {
         unanswered.addAll(answers.unanswered());
         var caches = new LinkedHashMap<Namespace, Map<LocalMatches.Row, List<String>>>();
+        var decoded = new HashMap<String, Optional<LocalMatches>>();
         for (var answer : answers.answers()) {
             var rows = caches.computeIfAbsent(answer.namespace(), name -> new LinkedHashMap<>());
-            var matches = LocalMatches.decode(answer.text()).orElse(new LocalMatches(List.of(), false, true));
+            var matches = decoded.computeIfAbsent(answer.text(), LocalMatches::decode)
+                    .orElse(new LocalMatches(List.of(), false, true));
             if (answer.text().equals(LocalMatches.PRIVATE)) {
                 privateCaches.add(answer.namespace().name());
             }

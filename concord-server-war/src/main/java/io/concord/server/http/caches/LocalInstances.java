@@ -2,10 +2,12 @@ package io.concord.server.http.caches;
 
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Namespace;
+import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.Subscriber;
 import io.concord.server.service.cache.CacheReports;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The instances that may have local values of a cache. An idle one has no subscription, and a new one has not reported yet. */
@@ -31,10 +33,10 @@ record LocalInstances(List<String> ids) {
     }
 
     private static Stream<String> unreported(Namespace namespace, KeyspaceView view, List<CacheReports.User> users) {
+        var reported = users.stream().map(user -> user.instance().id()).collect(Collectors.toSet());
         return view.subscriptions().all().stream()
                 .filter(subscriber -> subscriber.has(namespace))
                 .map(Subscriber::client)
-                .filter(client ->
-                        users.stream().noneMatch(user -> user.instance().owns(client)));
+                .filter(client -> !reported.contains(ClientInstance.idOf(client)));
     }
 }

@@ -13,7 +13,6 @@ import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.NamespaceSummary;
 import io.concord.core.state.Subscriber;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +29,13 @@ public final class CacheReports {
     private static final long SILENT_MILLIS = 4 * InstanceReport.INTERVAL_MILLIS;
     private static final long LISTED_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
-    /** One use, which is a cache in an instance, takes about 2 KB. */
-    private static final long HEAP_BYTES_PER_USE = 128 << 10;
+    /** A search for ended instances reads all reports, so it runs at most this often. */
+    private static final long SWEEP_MILLIS = InstanceReport.INTERVAL_MILLIS;
 
-    private static final int USES_PER_TREND = 4;
+    /** A trend takes up to 24 KB, beside {@link Host#reportBytesMax}. */
+    private static final long REPORT_BYTES_PER_TREND = 32 << 10;
+
+    private static final long HURRIED_REPORTS_PER_SECOND = 100;
 
     /** The rest of the node. The defaults are those of a member that is alone. */
     public interface Host {
@@ -63,8 +65,8 @@ public final class CacheReports {
             return Runnable::run;
         }
 
-        default long usesMax() {
-            return Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_USE;
+        default long reportBytesMax() {
+            return Runtime.getRuntime().maxMemory() / 16;
         }
     }
 
@@ -76,13 +78,22 @@ public final class CacheReports {
             CacheCounts recent,
             long contactMillis,
             boolean isActive) {
+        public Id id() {
+            return new Id(author, instance.id());
+        }
+
         public String name() {
             return instance.name();
         }
     }
 
     /** Includes the author, so that no caller can report for the instance of another. */
-    record Id(Author author, String id) {}
+    public record Id(Author author, String id) {
+        /** Returns the instance of a holder or subscriber. */
+        public static Id ofClient(Author author, String clientName) {
+            return new Id(author, ClientInstance.idOf(clientName));
+        }
+    }
 
     private record Use(InstanceReport.Cache last, CountWindow recent, long atMillis) {}
 
@@ -95,10 +106,14 @@ public final class CacheReports {
     // Guarded by this.
     private final Map<Id, Instance> instances = new HashMap<>();
     private final Map<Namespace, CacheTrend.Recorder> trends = new HashMap<>();
+    private final ReportMemory memory;
+    private long madeRoomMillis;
+    private long prunedMillis;
     private long incompleteUntilMillis;
 
     public CacheReports(Host host) {
         this.host = host;
+        this.memory = new ReportMemory(host.reportBytesMax());
         this.questions = new InstanceQuestions(host, this::users);
         this.sinceMillis = host.millis();
     }
@@ -130,10 +145,9 @@ public final class CacheReports {
     }
 
     private synchronized boolean store(Id id, InstanceReport report, long now) {
-        long room = room(id.author());
-        if (room < report.caches().size()) {
+        if (memory.isNearlyFull(id.author()) && isDue(madeRoomMillis, now)) {
+            madeRoomMillis = now;
             dropUses((instance, use) -> !isActive(instance, use, now));
-            room = room(id.author());
         }
         var known = instances.get(id);
         if (known != null && report.number() <= known.number()) {
@@ -141,34 +155,38 @@ public final class CacheReports {
         }
         var uses = known == null ? new HashMap<Namespace, Use>() : known.uses();
         for (var cache : report.caches()) {
-            var before = uses.get(cache.namespace());
-            if (before != null || room-- > 0) {
-                var recent = before == null
-                        ? new CountWindow(CacheTrend.RECENT_MINUTES, CacheTrend.MINUTE_MILLIS)
-                        : before.recent();
-                recent.add(cache.counts(), now);
-                uses.put(cache.namespace(), new Use(cache, recent, now));
-            } else {
-                incompleteUntilMillis = now + CacheTrend.MINUTE_MILLIS;
-            }
+            keep(id.author(), uses, cache, now);
             count(cache.namespace(), cache.counts(), true);
         }
         if (!uses.isEmpty()) {
+            memory.add(id.author(), known == null ? ReportMemory.INSTANCE_BYTES : 0);
             instances.put(id, new Instance(report.instance(), report.number(), now, uses));
         }
         return known != null;
     }
 
-    /** An author gets three quarters of the room that the others leave, so it cannot displace them. */
-    private long room(Author author) {
-        long own = 0;
-        long all = 0;
-        for (var entry : instances.entrySet()) {
-            int uses = entry.getValue().uses().size();
-            all += uses;
-            own += entry.getKey().author().equals(author) ? uses : 0;
+    private void keep(Author author, Map<Namespace, Use> uses, InstanceReport.Cache cache, long now) {
+        var before = uses.get(cache.namespace());
+        boolean fits = memory.hasRoom(author) || (before != null && ReportMemory.fitsInto(before.last(), cache));
+        if (!fits) {
+            incompleteUntilMillis = now + CacheTrend.MINUTE_MILLIS;
         }
-        return (host.usesMax() - all + own) * 3 / 4 - own;
+        if (before != null) {
+            before.recent().add(cache.counts(), now);
+            uses.put(
+                    cache.namespace(),
+                    new Use(memory.retain(author, fits ? cache : before.last()), before.recent(), now));
+            memory.release(author, before.last());
+        } else if (fits) {
+            var recent = new CountWindow(CacheTrend.RECENT_MINUTES, CacheTrend.MINUTE_MILLIS);
+            recent.add(cache.counts(), now);
+            uses.put(cache.namespace(), new Use(memory.retain(author, cache), recent, now));
+        }
+    }
+
+    /** Returns the pause between an instance's reports after a question. It grows with the fleet, so a search cannot overload the members. */
+    public synchronized long hurriedPauseMillis() {
+        return Math.min(InstanceReport.INTERVAL_MILLIS, instances.size() * 1_000L / HURRIED_REPORTS_PER_SECOND);
     }
 
     /** Adds events that the members have seen, if the namespace is a cache. */
@@ -191,7 +209,7 @@ public final class CacheReports {
     }
 
     private synchronized void count(Namespace namespace, CacheCounts counts, boolean isReported) {
-        if (trends.containsKey(namespace) || trends.size() < host.usesMax() / USES_PER_TREND) {
+        if (trends.containsKey(namespace) || trends.size() < host.reportBytesMax() / REPORT_BYTES_PER_TREND) {
             trends.computeIfAbsent(namespace, name -> new CacheTrend.Recorder()).add(counts, isReported, host.millis());
         } else {
             incompleteUntilMillis = host.millis() + CacheTrend.MINUTE_MILLIS;
@@ -201,15 +219,34 @@ public final class CacheReports {
     /** Forgets instances that are gone, and deleted caches. Called periodically. */
     public synchronized void prune(KeyspaceView view) {
         long now = host.millis();
-        dropUses((instance, use) -> now - use.atMillis() > LISTED_MILLIS
-                || view.namespace(use.last().namespace()).isEmpty());
-        trends.entrySet()
-                .removeIf(one -> one.getValue().isOutdated(now)
-                        || view.namespace(one.getKey()).isEmpty());
+        boolean hasDeleted =
+                trends.keySet().removeIf(cache -> view.namespace(cache).isEmpty());
+        if (hasDeleted || isDue(prunedMillis, now)) {
+            prunedMillis = now;
+            dropUses((instance, use) -> now - use.atMillis() > LISTED_MILLIS
+                    || view.namespace(use.last().namespace()).isEmpty());
+        }
+        trends.values().removeIf(trend -> trend.isOutdated(now));
+    }
+
+    /** The clock can go back. */
+    private static boolean isDue(long lastMillis, long now) {
+        return Math.abs(now - lastMillis) >= SWEEP_MILLIS;
     }
 
     private void dropUses(BiPredicate<Instance, Use> dropped) {
-        instances.values().forEach(instance -> instance.uses().values().removeIf(use -> dropped.test(instance, use)));
+        instances.forEach((id, instance) -> {
+            for (var uses = instance.uses().values().iterator(); uses.hasNext(); ) {
+                var use = uses.next();
+                if (dropped.test(instance, use)) {
+                    uses.remove();
+                    memory.release(id.author(), use.last());
+                }
+            }
+            if (instance.uses().isEmpty()) {
+                memory.add(id.author(), -ReportMemory.INSTANCE_BYTES);
+            }
+        });
         instances.values().removeIf(instance -> instance.uses().isEmpty());
     }
 
@@ -231,7 +268,7 @@ public final class CacheReports {
                 || view.isOpenedAsCache(summary.namespace());
     }
 
-    /** Returns the instances of a cache by name, also those that have ended in the last ten minutes. */
+    /** Returns the instances of a cache in any order, also those that have ended in the last ten minutes. */
     public synchronized List<User> users(Namespace namespace) {
         long now = host.millis();
         var users = new ArrayList<User>();
@@ -242,12 +279,11 @@ public final class CacheReports {
                         id.author(),
                         instance.described(),
                         use.last(),
-                        CountWindow.sum(use.recent().all(now)),
+                        use.recent().total(now),
                         instance.contactMillis(),
                         isActive(instance, use, now)));
             }
         });
-        users.sort(Comparator.comparing(User::name));
         return users;
     }
 

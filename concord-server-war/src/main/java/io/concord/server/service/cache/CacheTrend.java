@@ -97,10 +97,7 @@ public record CacheTrend(boolean isReported, CacheCounts lastMinute, List<CacheC
                                     == 0);
             return new CacheTrend(
                     isReported,
-                    merged(
-                            isReported,
-                            CountWindow.sum(ofInstances.minute.all(nowMillis)),
-                            CountWindow.sum(ofMembers.minute.all(nowMillis))),
+                    merged(isReported, ofInstances.minute.total(nowMillis), ofMembers.minute.total(nowMillis)),
                     IntStream.range(0, MINUTES)
                             .mapToObj(i -> merged(isReported, reported.get(i), seen.get(i)))
                             .toList());

@@ -32,6 +32,14 @@ final class CountWindow {
                 .toList();
     }
 
+    CacheCounts total(long nowMillis) {
+        var total = CacheCounts.NONE;
+        for (int age = 0; age < counts.length; age++) {
+            total = total.plus(of(nowMillis / periodMillis - age));
+        }
+        return total;
+    }
+
     static CacheCounts sum(List<CacheCounts> parts) {
         return parts.stream().filter(part -> !part.isEmpty()).reduce(CacheCounts.NONE, CacheCounts::plus);
     }

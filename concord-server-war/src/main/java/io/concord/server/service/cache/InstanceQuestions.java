@@ -43,7 +43,15 @@ public final class InstanceQuestions {
         final Map<Asked, String> missing = new HashMap<>();
         final List<Answer> answers = new ArrayList<>();
         final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        final Map<String, String> texts = new HashMap<>();
         long characters;
+
+        /** Most instances of a fleet give equal answers, which take their room once. */
+        String shared(String text) {
+            var known = texts.putIfAbsent(text, text);
+            characters += known == null ? text.length() : 0;
+            return known == null ? text : known;
+        }
     }
 
     private final CacheReports.Host host;
@@ -73,18 +81,13 @@ public final class InstanceQuestions {
         for (var namespace : namespaces) {
             for (var user : users.apply(namespace)) {
                 if (user.isActive() && (alsoShared || user.cache().isLocal())) {
-                    asking.missing.put(
-                            new Asked(
-                                    new CacheReports.Id(
-                                            user.author(), user.instance().id()),
-                                    namespace),
-                            user.name());
+                    asking.missing.put(new Asked(user.id(), namespace), user.name());
                 }
             }
         }
         // After the start of an instance or of this member, the first report may be missing.
         for (var subscriber : host.presentSubscribers()) {
-            var id = new CacheReports.Id(subscriber.author(), ClientInstance.idOf(subscriber.client()));
+            var id = CacheReports.Id.ofClient(subscriber.author(), subscriber.client());
             namespaces.stream()
                     .filter(subscriber::has)
                     .forEach(name -> asking.missing.putIfAbsent(
@@ -145,8 +148,7 @@ public final class InstanceQuestions {
             var asking = open.get(answer.question());
             var name = asking == null ? null : asking.missing.remove(new Asked(instance, answer.namespace()));
             if (asking != null && name != null) {
-                asking.answers.add(new Answer(answer.namespace(), name, answer.text()));
-                asking.characters += answer.text().length();
+                asking.answers.add(new Answer(answer.namespace(), name, asking.shared(answer.text())));
                 if (asking.missing.isEmpty() || asking.characters > ANSWERS_CHARACTERS_MAX) {
                     open.remove(answer.question());
                     asking.ended.complete(true);

@@ -10,6 +10,7 @@ import io.concord.core.protocol.client.ClientInstance;
 import io.concord.core.protocol.client.InstanceReport;
 import io.concord.core.state.Subscriber;
 import io.concord.server.service.cache.CacheReports.User;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -23,7 +24,8 @@ class CacheReportsTest implements CacheReports.Host {
 
     private long now = 1_000 * MINUTE;
     private long number;
-    private final CacheReports reports = new CacheReports(this);
+    private long bytesMax = 64 << 10;
+    private CacheReports reports = new CacheReports(this);
 
     @Override
     public long millis() {
@@ -37,8 +39,8 @@ class CacheReportsTest implements CacheReports.Host {
     }
 
     @Override
-    public long usesMax() {
-        return 8;
+    public long reportBytesMax() {
+        return bytesMax;
     }
 
     private InstanceReport report(String id, long hits, long misses, InstanceReport.Answer... answers) {
@@ -90,7 +92,10 @@ class CacheReportsTest implements CacheReports.Host {
         IntStream.range(0, 100).forEach(i -> reports.accept(SHOP, report("web-" + i, Long.MAX_VALUE, -1)));
         reports.accept(BILLING, report("batch", 0, 0));
 
-        assertThat(reports.users(PRICES)).hasSize(7).map(User::author).contains(BILLING);
+        assertThat(reports.users(PRICES))
+                .hasSizeBetween(20, 30)
+                .map(User::author)
+                .contains(BILLING);
         assertThat(reports.isIncomplete()).isTrue();
         assertThat(reports.trend(PRICES, now).recent().hitRate()).hasValue(1);
 
@@ -113,5 +118,51 @@ class CacheReportsTest implements CacheReports.Host {
                 .map(InstanceQuestions.Answer::text)
                 .containsExactly("right");
         assertThat(reports.questions().about(namespace -> false)).isEmpty();
+    }
+
+    @Test
+    void a_gigabyte_of_heap_holds_one_blue_green_deployment_after_the_other() {
+        bytesMax = (1 << 30) / 16;
+        reports = new CacheReports(this);
+        var settings = Collections.nCopies(8, new InstanceReport.Setting("values", "local", "default"));
+        var caches = IntStream.range(0, 20)
+                .mapToObj(i -> new InstanceReport.Cache(
+                        i == 0 ? PRICES : new Namespace("stock-" + i),
+                        "local",
+                        settings,
+                        CacheCounts.NONE,
+                        0,
+                        "",
+                        false))
+                .toList();
+
+        for (int release = 0; release < 3; release++) {
+            for (int pod = 1_000 * release; pod < 1_000 * (release + 2); pod++) {
+                reports.accept(
+                        SHOP,
+                        new InstanceReport(
+                                new ClientInstance("web-" + pod, "shop", "", 7, "1"), ++number, caches, List.of()));
+            }
+
+            assertThat(reports.isIncomplete()).isFalse();
+            assertThat(reports.users(PRICES).stream().filter(User::isActive).count())
+                    .isEqualTo(2_000);
+            now += MINUTE;
+        }
+    }
+
+    @Test
+    void the_equal_answers_of_a_fleet_all_find_room_and_it_does_not_hurry() {
+        bytesMax = 16 << 20;
+        reports = new CacheReports(this);
+        IntStream.range(0, 2_000).forEach(i -> reports.accept(SHOP, report("web-" + i, 0, 0)));
+        var asked = reports.questions().ask(Set.of(PRICES), "4711");
+        var answer = new InstanceReport.Answer(
+                reports.questions().about(PRICES::equals).get(0).id(), PRICES, "tea".repeat(400));
+
+        IntStream.range(0, 2_000).forEach(i -> reports.accept(SHOP, report("web-" + i, 0, 0, answer)));
+
+        assertThat(asked.toCompletableFuture().join().unanswered()).isEmpty();
+        assertThat(reports.hurriedPauseMillis()).isEqualTo(InstanceReport.INTERVAL_MILLIS);
     }
 }

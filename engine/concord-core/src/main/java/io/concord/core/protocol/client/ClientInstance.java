@@ -27,14 +27,11 @@ public record ClientInstance(String id, String application, String host, long pi
         return name() + ID_MARK + id + "/" + Long.toHexString(random);
     }
 
-    /** Returns whether a name is from {@link #clientName}. */
-    public boolean owns(String clientName) {
-        return id.equals(idOf(clientName));
-    }
-
     /** Returns the id of the instance in a {@link #clientName}. */
     public static String idOf(String clientName) {
-        return clientName.replaceFirst("(?s).*" + ID_MARK + "([^/]*)/\\w*", "$1");
+        int mark = clientName.lastIndexOf(ID_MARK);
+        int end = clientName.lastIndexOf('/');
+        return mark < 0 || end < mark ? clientName : clientName.substring(mark + ID_MARK.length(), end);
     }
 
     /** Returns the name of a holder or subscriber without its ids. That of an older client stays whole. */

@@ -126,6 +126,11 @@ public final class InstanceReportJson {
                         text(one, "text")));
     }
 
+    /** Reads the shortest pause before a report that has no answers; 0 from an older member. */
+    public static long pauseMillis(Json response) {
+        return Math.min(InstanceReport.INTERVAL_MILLIS, number(response, "pauseMillis"));
+    }
+
     /** Reads the permissions that the client lacks, as a text for each cache. */
     public static Map<Namespace, String> lacking(Json response) {
         return list(response, "lacking", one -> one).stream()

@@ -49,9 +49,9 @@ class InstanceReportTest {
     void the_name_of_a_client_shows_its_instance_unless_it_is_of_an_earlier_release() {
         var instance = new ClientInstance("1f", "shop #2", "web-1", 4507, "1.0");
 
-        assertThat(instance.owns(instance.clientName(5))).isTrue();
+        assertThat(ClientInstance.idOf(instance.clientName(5))).isEqualTo("1f");
         assertThat(ClientInstance.nameOf(instance.clientName(5))).isEqualTo(instance.name());
-        assertThat(instance.owns("4507/1f")).isFalse();
+        assertThat(ClientInstance.idOf("4507/1f")).isEqualTo("4507/1f");
         assertThat(ClientInstance.nameOf("4507/1f")).isEqualTo("4507/1f");
     }
 
@@ -62,5 +62,17 @@ class InstanceReportTest {
         assertThat(CacheCounts.NONE.plus(COUNTS).hitRate()).hasValue(0.75);
         assertThat(huge.plus(huge).hitRate()).hasValue(0.5);
         assertThat(COUNTS.minus(huge).hitRate()).isEmpty();
+    }
+
+    @Test
+    void a_count_of_a_later_release_is_ignored_and_a_missing_one_is_zero() {
+        var json = """
+                {"id":"1f","application":"shop","number":1,"caches":[
+                {"namespace":"prices","mode":"local","counts":{"hits":3,"misses":1,"droppedOtherwise":2}}]}""";
+
+        assertThat(InstanceReportJson.read(json, "").caches().get(0).counts())
+                .usingRecursiveComparison()
+                .isEqualTo(COUNTS);
+        assertThat(InstanceReportJson.pauseMillis(Json.parse("{}"))).isZero();
     }
 }
