@@ -166,3 +166,33 @@ test("a search without all answers does not claim that nothing is cached", async
     await expect(page.getByText("no full answer from billing")).toBeVisible({ timeout: 40_000 });
     await expect(page.getByText("No key or tag contains")).toHaveCount(0);
 });
+
+test("a fleet's cache comes before unused ones, and shows its dropped values and its instance with trouble", async ({
+    page,
+    store,
+    logIn,
+}) => {
+    const namespace = "tariffs";
+    await Promise.all(["abandoned", namespace].map((name) => createCache(store, name, [])));
+    const counts = { hits: 90, misses: 10, droppedByEviction: 1, droppedAsPrecaution: 9 };
+    for (let pod = 10; pod < 40; pod++) {
+        const caches = [{ namespace, mode: "local", counts, problem: pod === 39 ? "a read failed" : "" }];
+        const json = { id: `f${pod}`, application: "shop", host: `web-${pod}`, number: 1, caches };
+        await store.request("POST", "/v1/caches/reports", { json });
+    }
+    await logIn(page, "#/caches");
+
+    await expect(page.getByRole("rowheader")).toHaveText([/tariffs/, /abandoned/]);
+    await expect(page.getByRole("row", { name: namespace })).toContainText("300Precaution: 270");
+    await page.getByRole("link", { name: namespace }).click();
+    const drops = page.getByRole("table", { name: "Dropped values" }).locator("td:last-child");
+    await expect(drops).toHaveText(["30", "0", "0", "0", "0", "0", "270"]);
+    const instances = page.getByRole("table", { name: "Instances" }).getByRole("rowheader");
+    await expect(instances).toHaveCount(20);
+    await expect(instances.first()).toContainText("web-39");
+    await expectAccessible(page);
+    await button(page, "Show more").click();
+    await expect(instances).toHaveCount(30);
+    await page.getByLabel("Find an instance").fill("web-38");
+    await expect(instances).toHaveText([/web-38/]);
+});

@@ -4,32 +4,24 @@ import { Notice } from "../ui/Notice";
 import { type Column, Table } from "../ui/Table";
 import { Relative } from "../ui/Time";
 import { type Cache, clock, type Counts, hitRate, meanLoad, total } from "./counts";
+import { Drops } from "./Drops";
+import { Instances } from "./Instances";
 import { Plot } from "./Plot";
 
-type Instance = Schemas["CacheInstance"];
-
-/** `reported` marks the figures that only instances know. */
-const FIGURES: { label: string; of: (counts: Counts) => string; reported?: true }[] = [
+/** `reported` marks the figures that only instances know. A local cache shows each `drop` in a table of its own. */
+const FIGURES: { label: string; of: (counts: Counts) => string; reported?: true; drop?: true }[] = [
     { label: "Hit rate", of: hitRate },
     { label: "Hits", of: ({ hits = 0 }) => count(hits) },
     { label: "Misses", of: ({ misses = 0 }) => count(misses) },
     { label: "Loads", of: ({ loads = 0 }) => count(loads), reported: true },
     { label: "Time per load", of: meanLoad, reported: true },
-    { label: "Expired", of: ({ expired = 0 }) => count(expired) },
-    { label: "Evicted for room", of: ({ evicted = 0 }) => count(evicted) },
+    { label: "Expired", of: ({ expired = 0 }) => count(expired), drop: true },
+    { label: "Evicted for room", of: ({ evicted = 0 }) => count(evicted), drop: true },
     { label: "Evicted by code", of: ({ removed = 0 }) => count(removed), reported: true },
     { label: "Clears by code", of: ({ clears = 0 }) => count(clears), reported: true },
 ];
 
 const PERIODS: Column[] = ["In the last", ["minute", "number"], ["5 min", "number"], ["hour", "number"]];
-const INSTANCES: Column[] = [
-    "Instance",
-    ["Mode", "optional"],
-    ["Client", "optional"],
-    ["Hit rate, 5 min", "number"],
-    ["Evicted by code, 5 min", "number optional"],
-    "Last contact",
-];
 const TABLES: Column[] = ["Followed table", ["Evicted values", "number"]];
 const REMOVALS: Column[] = ["When", "What", "By", ["Entries in the cluster", "number optional"]];
 
@@ -38,9 +30,8 @@ export function Activity(cache: Cache) {
     const { lastMinute, recent, minutes = [], instances = [], removals = [], tables = [], fellAt } = cache;
     const isReported = cache.source === "instances";
     const periods = [lastMinute, recent, total(minutes)];
-    const ranked = [...instances].sort(
-        (a, b) => b.delays - a.delays || Number(a.state === "closed") - Number(b.state === "closed"),
-    );
+    const isLocal = isReported && instances.some(({ mode }) => mode === "local");
+    const figures = FIGURES.filter(({ reported, drop }) => (isReported || !reported) && !(isLocal && drop));
     return (
         <>
             {fellAt && (
@@ -69,7 +60,7 @@ export function Activity(cache: Cache) {
                 <Plot {...cache} />
                 <section class="card">
                     <Table label="Counts" columns={PERIODS}>
-                        {FIGURES.filter(({ reported }) => isReported || !reported).map(({ label, of }) => (
+                        {figures.map(({ label, of }) => (
                             <tr key={label}>
                                 <th scope="row">{label}</th>
                                 {periods.map((counts, index) => (
@@ -82,6 +73,7 @@ export function Activity(cache: Cache) {
                     </Table>
                 </section>
             </div>
+            {isLocal && <Drops periods={periods} />}
             {tables.length > 0 && (
                 <section class="card caches">
                     <Table label="Followed tables" columns={TABLES}>
@@ -97,15 +89,7 @@ export function Activity(cache: Cache) {
                     </Table>
                 </section>
             )}
-            {instances.length > 0 && (
-                <section class="card caches">
-                    <Table label="Instances" columns={INSTANCES}>
-                        {ranked.map((instance) => (
-                            <InstanceRow key={instance.subject + instance.id} {...instance} />
-                        ))}
-                    </Table>
-                </section>
-            )}
+            {instances.length > 0 && <Instances all={instances} />}
             {removals.length > 0 && (
                 <section class="card caches">
                     <header>
@@ -119,62 +103,6 @@ export function Activity(cache: Cache) {
                 </section>
             )}
         </>
-    );
-}
-
-function InstanceRow({
-    name,
-    subject,
-    mode,
-    version,
-    state,
-    delays,
-    slow,
-    confirmMillis,
-    problem,
-    recent,
-    localEntries,
-    lastContact,
-}: Instance) {
-    const clears = !!recent?.clears && <small>{counted(recent.clears, "clear")}</small>;
-    return (
-        <tr>
-            <th scope="row">
-                <div class="badges">
-                    <bdi>{visible(name)}</bdi>
-                    {delays > 0 && (
-                        <span class="badge warn" title="In the last 10 minutes">
-                            delayed writers {count(delays)}×
-                        </span>
-                    )}
-                    {slow && (
-                        <span class="badge warn">each eviction waits {count(confirmMillis ?? 0)}&nbsp;ms for it</span>
-                    )}
-                </div>
-                <small>as {visible(subject)}</small>
-                <div class="narrow">
-                    <small>
-                        {mode}, {version ?? "earlier release"}
-                    </small>
-                    {clears}
-                </div>
-                {problem && <small class="problem">{visible(problem)}</small>}
-            </th>
-            <td class="optional">
-                {mode}
-                {!!localEntries && <small>{counted(localEntries, "value")}</small>}
-            </td>
-            <td class="optional">{version ?? "earlier release"}</td>
-            <td class="number">{hitRate(recent)}</td>
-            <td class="number optional">
-                {recent ? counted(recent.removed ?? 0, "key") : "–"}
-                {clears}
-            </td>
-            <td>
-                {lastContact ? <Relative at={lastContact} /> : "–"}{" "}
-                {state !== "active" && <span class={state === "silent" ? "badge warn" : "badge"}>{state}</span>}
-            </td>
-        </tr>
     );
 }
 

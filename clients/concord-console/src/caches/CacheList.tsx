@@ -8,7 +8,7 @@ import { count, counted, period, size, visible } from "../ui/format";
 import { Empty } from "../ui/Notice";
 import { href, useRoute } from "../ui/route";
 import { type Column, Table } from "../ui/Table";
-import { type Cache, clock, hitRate, meanLoad } from "./counts";
+import { type Cache, clock, DROPS, hitRate, mainDrop, meanLoad } from "./counts";
 import { EntryList } from "./EntryList";
 import { EvictDialog } from "./EvictDialogs";
 import { Sparkline } from "./Plot";
@@ -20,6 +20,7 @@ const COLUMNS: Column[] = [
     ["Hit rate, 1 min", "number"],
     "Last hour",
     ["Loads, 5 min", "number optional"],
+    ["Dropped, 5 min", "number optional"],
     ["Entries", "number optional"],
 ];
 
@@ -27,7 +28,22 @@ const ORDERS: Record<string, (cache: Cache) => number> = {
     Warnings: (cache) => warnings(cache).length,
     Loads: ({ recent }) => recent.loads ?? 0,
     "Time of loads": ({ recent }) => recent.loadMillis ?? 0,
+    "Dropped values": dropped,
 };
+
+function dropped({ recent }: Cache): number {
+    return DROPS.reduce((sum, { name }) => sum + (recent[name] ?? 0), 0);
+}
+
+const hasCalls = ({ recent }: Cache) => !!(recent.hits || recent.misses);
+
+/** Clients of earlier releases do not report, so only their reads show them. */
+const isInUse = (cache: Cache) => cache.instanceCount > 0 || (cache.source === "members" && hasCalls(cache));
+
+function byUseAnd(rank: (cache: Cache) => number) {
+    const criteria = [isInUse, rank, hasCalls, (cache: Cache) => cache.entries + cache.localEntries > 0];
+    return (a: Cache, b: Cache) => criteria.map((of) => Number(of(b)) - Number(of(a))).find(Boolean) ?? 0;
+}
 
 function warnings({ outageAt, noHits, slowInstance, fellAt, delays, recent }: Cache): string[] {
     return [
@@ -41,7 +57,7 @@ function warnings({ outageAt, noHits, slowInstance, fellAt, delays, recent }: Ca
     ].filter((text) => typeof text === "string");
 }
 
-/** All caches, by default those with a warning first. A search finds the names of caches, and keys and tags in all of them. */
+/** All caches, those in use first. A search finds the names of caches, and keys and tags in all of them. */
 export function CacheList() {
     const route = useRoute();
     const filter = route.get("filter");
@@ -52,7 +68,7 @@ export function CacheList() {
     const rank = ORDERS[order] ?? (() => 0);
 
     function table(all: Cache[]) {
-        const found = all.filter(({ namespace }) => contains(namespace, filter)).sort((a, b) => rank(b) - rank(a));
+        const found = all.filter(({ namespace }) => contains(namespace, filter)).sort(byUseAnd(rank));
         const page = pageOf(found, route.get("from"));
         if (found.length === 0)
             return (
@@ -118,6 +134,7 @@ export function Modes({ modes, maxAge, private: isPrivate }: Cache) {
 
 function Row(cache: Cache) {
     const { namespace, recent, entries, localEntries } = cache;
+    const main = mainDrop(recent);
     const isReported = cache.source === "instances";
     return (
         <tr>
@@ -150,6 +167,14 @@ function Row(cache: Cache) {
                 {!!recent.loads && (
                     <small>
                         {meanLoad(recent)} each, {count(recent.loadMillis ?? 0)}&nbsp;ms in all
+                    </small>
+                )}
+            </td>
+            <td class="number optional">
+                {main || cache.modes.includes("local") ? count(dropped(cache)) : "–"}
+                {main && (
+                    <small>
+                        {main.label}: {count(main.values)}
                     </small>
                 )}
             </td>

@@ -16,6 +16,8 @@ import { CachedValue } from "../value/CachedValue";
 import type { Cache } from "./counts";
 import { EvictEntryDialog } from "./EvictDialogs";
 
+const NAMES_MAX = 10;
+
 type Entry = Schemas["CachedEntry"];
 
 const COLUMNS: Column[] = ["Key", "Value", ["Kept in", "optional"], ["Actions", "hidden"]];
@@ -64,7 +66,11 @@ export function EntryList({ caches, namespace, search }: { caches: Cache[]; name
             {incomplete && <Notice kind="warn">The search ran out of time, so entries may be missing.</Notice>}
             {unanswered.length > 0 && (
                 <Notice kind="warn">
-                    Local values may be missing: there is no full answer from {unanswered.map(visible).join(", ")}.
+                    Local values may be missing: there is no full answer from{" "}
+                    {unanswered.slice(0, NAMES_MAX).map(visible).join(", ")}
+                    {unanswered.length > NAMES_MAX &&
+                        ` and ${counted(unanswered.length - NAMES_MAX, "other instance")}`}
+                    .
                 </Notice>
             )}
             {hidden.length > 0 && (

@@ -14,6 +14,16 @@ import java.util.List;
 
 /** The answer of {@code GET /v1/caches} for people. Ages count from the node's time, because this machine's clock may differ. */
 record CacheReport(JsonObject answer) {
+    private static final int INSTANCES_MAX = 50;
+    private static final int PROBLEMS_MAX = 10;
+
+    private static final Comparator<JsonObject> TROUBLE_FIRST = Comparator.<JsonObject>comparingLong(
+                    one -> -CacheText.number(one, "delays"))
+            .thenComparing(one -> cell(one, "state").equals("closed"))
+            .thenComparing(one -> !one.containsKey("slow"))
+            .thenComparing(
+                    one -> !one.containsKey("problem") && cell(one, "state").equals("active"));
+
     /** @param order the recent count whose highest comes first; empty for the order of the answer */
     String overview(String order) {
         var caches = JsonValues.objects(answer, "caches").stream()
@@ -60,14 +70,22 @@ record CacheReport(JsonObject answer) {
         var heading =
                 new ArrayList<>(List.of(Escaped.text(cache.getString("namespace")) + ", entries: " + size(cache)));
         notes(cache).forEach(note -> heading.add("! " + note));
-        var instances = CacheText.objects(cache, "instances");
+        var instances = CacheText.objects(cache, "instances").stream()
+                .sorted(TROUBLE_FIRST)
+                .toList();
+        int unlisted = instances.size() - INSTANCES_MAX;
         instances.stream()
                 .filter(one -> one.containsKey("problem"))
+                .limit(PROBLEMS_MAX)
                 .forEach(one ->
                         heading.add(Escaped.text("! " + one.getString("name") + ": " + one.getString("problem"))));
         return String.join("\n", heading) + "\n\nHit rate per minute (▁ 0%, █ 100%, · no calls)\n1h ago "
                 + CacheText.plot(cache.getJsonArray("hitRates")) + " now\n\n"
-                + counts(cache) + section("Instances, with the counts of the last 5m", instances(instances))
+                + counts(cache)
+                + section(
+                        "Instances, with the counts of the last 5m",
+                        instances(instances.stream().limit(INSTANCES_MAX).toList()))
+                + (unlisted > 0 ? "\nand " + unlisted + " more; --output json lists all" : "")
                 + section("Settings", settings(cache)) + tables(cache)
                 + section("Latest evictions and clears", removals(cache))
                 + limits();
@@ -126,43 +144,11 @@ record CacheReport(JsonObject answer) {
                 + cell(cache, "localEntries") + " local";
     }
 
-    private static Table counts(JsonObject cache) {
-        var table = new Table(
-                "PERIOD",
-                "HIT RATE",
-                "HITS",
-                "MISSES",
-                "LOADS",
-                "MEAN LOAD",
-                "NOT STORED",
-                "EXPIRED",
-                "NO ROOM",
-                "EVICTS",
-                "CLEARS");
-        addCounts(table, "last 1m", cache.getJsonObject("lastMinute"));
-        addCounts(table, "last 5m", cache.getJsonObject("recent"));
-        var minutes = CacheText.objects(cache, "minutes");
-        int fall = minutes.stream().map(minute -> minute.get("time")).toList().indexOf(cache.get("fellAt"));
-        if (fall > 0) {
-            addCounts(table, "minute of the fall", minutes.get(fall));
-            addCounts(table, "minute before", minutes.get(fall - 1));
-        }
-        return table;
-    }
-
-    private static void addCounts(Table table, String period, JsonObject counts) {
-        table.row(
-                period,
-                CacheText.hitRate(counts),
-                cell(counts, "hits"),
-                cell(counts, "misses"),
-                cell(counts, "loads"),
-                CacheText.meanLoad(counts),
-                cell(counts, "notStored"),
-                cell(counts, "expired"),
-                cell(counts, "evicted"),
-                cell(counts, "removed"),
-                cell(counts, "clears"));
+    private static String counts(JsonObject cache) {
+        var tables = new CountTables(cache);
+        boolean isLocal = CacheText.objects(cache, "instances").stream()
+                .anyMatch(one -> cell(one, "mode").equals("local"));
+        return tables.calls() + (isLocal ? section("Dropped values, in all instances together", tables.drops()) : "");
     }
 
     private Table instances(List<JsonObject> instances) {

@@ -10,6 +10,7 @@ import java.util.Locale;
 /** Reads and formats the members of answers about caches. A missing member counts as zero or empty. */
 final class CacheText {
     private static final String BARS = "▁▂▃▄▅▆▇█";
+    private static final int NAMES_MAX = 10;
 
     private CacheText() {}
 
@@ -25,6 +26,16 @@ final class CacheText {
         return object.containsKey(name)
                 ? String.join(", ", object.getJsonArray(name).getValuesAs(JsonValues::text))
                 : "";
+    }
+
+    /** Like {@link #list}, but names only the first instances of a fleet. */
+    static String instances(JsonObject object, String name) {
+        var all = object.getOrDefault(name, JsonValue.EMPTY_JSON_ARRAY)
+                .asJsonArray()
+                .getValuesAs(JsonValues::text);
+        return all.size() <= NAMES_MAX
+                ? String.join(", ", all)
+                : String.join(", ", all.subList(0, NAMES_MAX)) + " and " + (all.size() - NAMES_MAX) + " more";
     }
 
     static String entries(long count) {

@@ -38,7 +38,7 @@ abstract class SearchCommand extends CacheSubcommand {
 
     /** Warns of the places that a search did not cover, and returns whether it covered all. */
     boolean checkCoverage(JsonObject found) {
-        var silent = CacheText.list(found, "unanswered");
+        var silent = CacheText.instances(found, "unanswered");
         if (!silent.isEmpty()) {
             terminal()
                     .warn("these instances gave no complete answer, and may have other values: "
@@ -58,7 +58,7 @@ abstract class SearchCommand extends CacheSubcommand {
     }
 
     static String place(JsonObject entry) {
-        return entry.getBoolean("local", false) ? CacheText.list(entry, "instances") : "cluster";
+        return entry.getBoolean("local", false) ? CacheText.instances(entry, "instances") : "cluster";
     }
 
     @Command(

@@ -108,6 +108,19 @@ class CacheCommandTest {
     }
 
     @Test
+    void the_report_of_a_fleet_shows_its_dropped_values_and_its_slow_instance() throws IOException {
+        var healthy = "{\"name\":\"shop\",\"state\":\"active\",\"mode\":\"local\"},".repeat(1_999);
+        var report = new CacheReport(JsonValues.object("""
+                {"caches":[{"namespace":"prices","source":"instances","lastMinute":{},"hitRates":[],"recent":{"droppedByEviction":1,
+                "droppedByClear":2,"expired":3,"evicted":4,"droppedAsAmbiguous":5,"droppedByRollback":6,"droppedAsPrecaution":7},
+                "instances":[%s{"name":"shop on web-2","state":"active","slow":true}]}]}""".formatted(healthy)));
+
+        assertThat(report.details())
+                .containsPattern("last 5m +1 +2 +3 +4 +5 +6 +7")
+                .contains("shop on web-2", "and 1950 more");
+    }
+
+    @Test
     void the_list_is_sorted_by_loads_and_tells_an_outage_from_a_slow_instance() throws IOException {
         var report = new CacheReport(JsonValues.object("""
         {"time":"2026-12-29T03:12:40Z","caches":[
