@@ -248,8 +248,9 @@ class AsynchronousCall extends MethodCall {
 
     /** Delays the result until the write has ended. Its failure goes to the application's error handler. */
     @Override
-    final boolean awaitWrite(CompletionStage<Boolean> write, Executor next, Consumer<RuntimeException> failed) {
-        var begun = write.toCompletableFuture();
+    final boolean awaitWrite(
+            CompletionStage<Boolean> write, ObservedWait observed, Executor next, Consumer<RuntimeException> failed) {
+        var begun = observed.until(write).toCompletableFuture();
         var ended = begun.handle((done, failure) -> true);
         isInvolved = true;
         underWay = CompletableFuture.allOf(underWay, ended);
@@ -275,7 +276,8 @@ class AsynchronousCall extends MethodCall {
     final synchronized void settleChanges() {
         var own = changes;
         if (own != null && own.size() > 0) {
-            awaitWrite(own.settle().thenApply(repeated -> false), executor, failure -> {});
+            var observed = ObservedWait.ofSettling(own);
+            awaitWrite(own.settle().thenApply(repeated -> false), observed, executor, failure -> {});
         }
     }
 

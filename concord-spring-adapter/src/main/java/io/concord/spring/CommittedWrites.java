@@ -82,12 +82,13 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
         var isDue = new AtomicBoolean(true);
         transaction.atEnd(isDue, outcome -> {
             if (outcome != Outcome.ROLLED_BACK && isDue.getAndSet(false)) {
-                writes.sendAtEnd(transaction, (outcome == Outcome.COMMITTED ? change : ifUnknown).get(), failure -> {
-                    if (failing) {
-                        throw failure;
-                    }
-                    writes.cache().failedAfterCommit(what, failure);
-                });
+                writes.sendAtEnd(
+                        transaction, (outcome == Outcome.COMMITTED ? change : ifUnknown).get(), failing, failure -> {
+                            if (failing) {
+                                throw failure;
+                            }
+                            writes.cache().failedAfterCommit(what, failure);
+                        });
             }
             return CompletableFuture.completedFuture(outcome);
         });

@@ -137,6 +137,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     @Override
     public void afterSingletonsInstantiated() {
         if (beans instanceof ConfigurableListableBeanFactory all) {
+            given.observations.findIn(all);
             CacheAdvice.surroundAll(all);
             DatabaseWork.prepare(all, () -> getCacheManager().unwrap(ConcordCaches.class));
         }
@@ -247,8 +248,10 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             return 0;
         }
         try {
-            awaitAll(opened, CachedResults::beforeTagEviction);
-            return getCacheManager().unwrap(ConcordCaches.class).evictTag(tag);
+            return given.observations.waitForTag().get(() -> {
+                awaitAll(opened, CachedResults::beforeTagEviction);
+                return getCacheManager().unwrap(ConcordCaches.class).evictTag(tag);
+            });
         } catch (ConcordCacheException e) {
             if (Outage.isTemporary(e)) {
                 evictTagLater(tag);
@@ -279,10 +282,14 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
                 }
             } catch (RuntimeException e) {
                 if (given.isFailingAfterCommit()) {
-                    throw e;
+                    // The caller gets the failure after the wait for the other changes.
+                    Transactions.await(ObservedWait.NONE, outcome != Outcome.ROLLED_BACK, () -> {
+                        throw e;
+                    });
+                } else {
+                    opened.values()
+                            .forEach(cache -> cache.methods.failedAfterCommit("the eviction of tag '" + tag + "'", e));
                 }
-                opened.values()
-                        .forEach(cache -> cache.methods.failedAfterCommit("the eviction of tag '" + tag + "'", e));
             }
             return CompletableFuture.completedFuture(outcome);
         });

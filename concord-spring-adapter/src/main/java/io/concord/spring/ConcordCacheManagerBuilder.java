@@ -2,6 +2,7 @@ package io.concord.spring;
 
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.Values;
+import io.micrometer.observation.ObservationRegistry;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -25,6 +26,8 @@ public final class ConcordCacheManagerBuilder {
 
     private static final String TRANSACTIONS =
             "org.springframework.transaction.support.TransactionSynchronizationManager";
+
+    final ObservedWait.Registry observations = new ObservedWait.Registry();
 
     private final Function<@Nullable ClassLoader, ClientManager> opening;
     private final Set<String> names = new LinkedHashSet<>();
@@ -125,6 +128,15 @@ public final class ConcordCacheManagerBuilder {
         return this;
     }
 
+    /**
+     * Sets the registry for the observation {@code cache.eviction.wait}. By default, a manager that is a bean uses the only or the
+     * primary registry of its context. {@link ObservationRegistry#NOOP} switches the observation off.
+     */
+    public ConcordCacheManagerBuilder observationRegistry(ObservationRegistry registry) {
+        observations.set(registry);
+        return this;
+    }
+
     /** Counts hits, misses and other operations of the caches that this manager creates, and publishes them as JSR-107 MBeans. */
     public ConcordCacheManagerBuilder enableStatistics() {
         this.statistics = true;
@@ -205,7 +217,7 @@ public final class ConcordCacheManagerBuilder {
 
     MethodCache.Hooks hooksOf(String name) {
         return new MethodCache.Hooks(
-                tagResolver, CachePatterns.find(weighers, name).orElse(null), follower);
+                tagResolver, CachePatterns.find(weighers, name).orElse(null), follower, observations);
     }
 
     Executor continuations() {

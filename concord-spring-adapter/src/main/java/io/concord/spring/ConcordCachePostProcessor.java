@@ -72,7 +72,7 @@ public final class ConcordCachePostProcessor
     public void afterSingletonsInstantiated() {
         ManagerBeans.in(beans).ifPresent(ManagerBeans::prepareWrapped);
         if (beans instanceof ConfigurableBeanFactory all) {
-            replacements.values().forEach(manager -> DatabaseWork.prepare(all, manager::caches));
+            replacements.values().forEach(manager -> manager.prepare(all));
         }
     }
 

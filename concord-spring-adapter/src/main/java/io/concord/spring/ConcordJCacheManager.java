@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.jcache.JCacheCache;
 import org.springframework.cache.jcache.JCacheCacheManager;
@@ -38,6 +39,12 @@ public class ConcordJCacheManager extends JCacheCacheManager {
         return List.copyOf(opened.values());
     }
 
+    /** Call it when all beans exist. */
+    void prepare(ConfigurableBeanFactory beans) {
+        defaults.observations.findIn(beans);
+        DatabaseWork.prepare(beans, this::caches);
+    }
+
     ConcordCaches caches() {
         return Objects.requireNonNull(getCacheManager()).unwrap(ConcordCaches.class);
     }
@@ -57,7 +64,7 @@ public class ConcordJCacheManager extends JCacheCacheManager {
         entries.useForResults(Eviction.UNSET, false);
         var settings = isAllowNullValues() ? CacheSettings.DEFAULTS : CacheSettings.DEFAULTS.withoutNullValues();
         var cache = new ConcordSpringCache(
-                new MethodCache(entries, settings, outage, new MethodCache.Hooks(TagResolver.NONE, null, null)),
+                new MethodCache(entries, settings, outage, defaults.hooksOf(entries.getName())),
                 defaults.continuations());
         opened.put(cache.getName(), cache);
         return isTransactionAware() ? new CommittedWrites(new View(cache), cache, true) : new View(cache);

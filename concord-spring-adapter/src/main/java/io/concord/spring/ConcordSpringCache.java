@@ -287,7 +287,8 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     public void putTagged(Object key, @Nullable Object value, Set<String> tags) {
         writes.directMisses().take(key);
         var stored = storable(key, value);
-        Stages.await(methods.awaited(forDirectPut().put(key, stored, tags), false));
+        var put = methods.awaited(forDirectPut().put(key, stored, tags), false);
+        methods.observedWait().run(() -> Stages.await(put));
     }
 
     private CachedResults forDirectPut() {

@@ -62,6 +62,15 @@ final class DatabaseWork {
         return HAS_TRANSACTIONS ? Transactions.current() : null;
     }
 
+    /** See {@link Transactions#await}. The wait must not throw. */
+    static void await(ObservedWait observed, Runnable wait) {
+        if (HAS_TRANSACTIONS) {
+            Transactions.await(observed, false, wait);
+        } else {
+            observed.run(wait);
+        }
+    }
+
     /** Returns whether a change may belong to work that has committed already, so that it must not wait for the thread's transaction. */
     static boolean hasCommittedParts() {
         return HAS_TRANSACTIONS && Transactions.wasSuspended();

@@ -10,7 +10,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * TransactionAwareCacheManagerProxy} does. Otherwise a load would count as a change. Callbacks without an order run in the order of
  * their registration, so two of them enclose those of the decorator. Loaded only if spring-tx is present.
  */
-final class DelayedPuts implements TransactionSynchronization {
+final class DelayedPuts implements TransactionSynchronization, ApplicationCallbacks.Own {
     /** The result that the puts store. */
     final @Nullable Object value;
 

@@ -126,7 +126,7 @@ final class JtaTransactions implements Synchronization {
     /** A failure rolls the transaction back. */
     @Override
     public void beforeCompletion() {
-        changes.beforeCommit();
+        ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
         CommitListeners.await(changes.announce());
     }
 
@@ -139,7 +139,10 @@ final class JtaTransactions implements Synchronization {
             case Status.STATUS_ROLLEDBACK -> Outcome.ROLLED_BACK;
             default -> Outcome.UNKNOWN;
         };
-        changes.end(outcome, CompletableFuture::join).toCompletableFuture().join();
+        ObservedWait.of(changes)
+                .run(() -> changes.end(outcome, CompletableFuture::join)
+                        .toCompletableFuture()
+                        .join());
         DataAge.noteEnd();
     }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
 /** One cache of the client with its settings. They decide which failures a caller sees, and whether it waits for a write. */
-final class MethodCache extends OutagePolicy {
+final class MethodCache extends OutagePolicy implements ObservedWait.Source {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
     final SkippedOperations unsupportedKeys;
     final SkippedOperations unstoredResults;
@@ -49,13 +49,15 @@ final class MethodCache extends OutagePolicy {
 
     private final List<MethodCache> alone = List.of(this);
     private final TagResolver resolver;
+    private final ObservedWait.Registry observations;
     private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
     /** The application's code that a cache calls. */
     record Hooks(
             TagResolver resolver,
             @Nullable ToLongBiFunction<Object, Object> weigher,
-            @Nullable DatabaseFollower follower) {}
+            @Nullable DatabaseFollower follower,
+            ObservedWait.Registry observations) {}
 
     MethodCache(ConcordCache<Object, Object> entries, CacheSettings settings, Outage outage, Hooks hooks) {
         super(entries.getName(), entries.resultMode(settings.values(), settings.outageChoice()), outage);
@@ -64,6 +66,7 @@ final class MethodCache extends OutagePolicy {
 
         this.resolver = hooks.resolver();
         this.weigher = hooks.weigher();
+        this.observations = hooks.observations();
         this.follower = settings.followDatabase() ? hooks.follower() : null;
         this.unsupportedKeys = new SkippedOperations("cache '" + name + "': a call is not cached", System::nanoTime);
         this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
@@ -165,6 +168,11 @@ final class MethodCache extends OutagePolicy {
     @Override
     public boolean isLoading() {
         return LoadingThreads.isActive();
+    }
+
+    @Override
+    public ObservedWait observedWait() {
+        return settings.awaitWrites() ? observations.waitFor(name, results.isLocal()) : ObservedWait.NONE;
     }
 
     @Override

@@ -226,14 +226,23 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
     void settleChanges() {
         var own = changes;
         if (own != null && own.size() > 0) {
-            awaitWrite(own.settle().thenApply(repeated -> false), Runnable::run, failure -> {});
+            ObservedWait.ofSettling(own).run(() -> {
+                var repeated = own.settle();
+                if (!run().isReplaying()) {
+                    Stages.await(repeated);
+                }
+            });
             DatabaseWork.noteStep();
         }
     }
 
     /** Lets the caller wait for a write. Returns whether it is known to have found an entry. */
-    boolean awaitWrite(CompletionStage<Boolean> write, Executor executor, Consumer<RuntimeException> failed) {
-        return !run().isReplaying() && Stages.await(write);
+    boolean awaitWrite(
+            CompletionStage<Boolean> write,
+            ObservedWait observed,
+            Executor executor,
+            Consumer<RuntimeException> failed) {
+        return !run().isReplaying() && observed.get(() -> Stages.await(write));
     }
 
     final void beforePuts(@Nullable Object value) {

@@ -74,7 +74,8 @@ final class ReactiveTransactions implements TransactionSynchronization {
             return Mono.empty();
         }
         var outcome = status == STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN;
-        return Mono.defer(() -> Mono.fromFuture(all.end(outcome, part -> {}).toCompletableFuture(), true))
+        return Mono.defer(() -> Mono.fromFuture(
+                        ObservedWait.of(all).until(all.end(outcome, part -> {})).toCompletableFuture(), true))
                 .then()
                 // The application's code continues here, and must not hold up a thread of the client.
                 .publishOn(Schedulers.boundedElastic());

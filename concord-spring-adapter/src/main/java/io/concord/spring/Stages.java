@@ -28,6 +28,15 @@ final class Stages {
         }
     }
 
+    /** Waits in spite of an interrupt, which must not make a committed change look failed. */
+    static <T> T join(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw unchecked(Failures.cause(e));
+        }
+    }
+
     static RuntimeException unchecked(Throwable failure) {
         if (failure instanceof Error error) {
             throw error;

@@ -1,15 +1,15 @@
 package io.concord.spring;
 
+import static io.concord.spring.Stages.join;
+
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import io.concord.jcache.api.LocalState;
-import io.concord.spi.Failures;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +47,18 @@ public final class TableChanges {
             }
         }
 
-        /** Returns when no instance uses the old values. During an outage, the evictions are resent later. */
+        /**
+         * Waits until no instance uses the stale values. If a transaction of Spring is ending, that transaction waits instead, before it
+         * returns. During an outage, the evictions are resent later.
+         */
         public void end() {
-            join(changes.end(CacheTransaction.Outcome.COMMITTED, CompletableFuture::join));
-            if (!cache.isOffline()) {
-                join(state.applyOwnChanges());
-            }
+            var sent = changes.end(CacheTransaction.Outcome.COMMITTED, CompletableFuture::join);
+            DatabaseWork.await(cache.observedWait(), () -> {
+                join(sent);
+                if (!cache.isOffline()) {
+                    join(state.applyOwnChanges());
+                }
+            });
         }
     }
 
@@ -65,15 +71,6 @@ public final class TableChanges {
 
     private static CallContext context(@Nullable CacheTransaction changes) {
         return new CallContext.Fixed(changes, OptionalLong.empty(), null, false, false);
-    }
-
-    /** An interrupt must not end the wait for a committed change. */
-    private static <T> T join(CompletionStage<T> stage) {
-        try {
-            return stage.toCompletableFuture().join();
-        } catch (CompletionException e) {
-            throw Stages.unchecked(Failures.cause(e));
-        }
     }
 
     private static void joinAll(Collection<String> tables, Function<String, CompletionStage<?>> operation) {

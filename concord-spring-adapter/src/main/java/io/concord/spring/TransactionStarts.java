@@ -12,11 +12,13 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * Learns from a transaction manager when its transactions begin. Loaded only if spring-tx is present.
+ * Learns from a transaction manager when its transactions begin and end. Loaded only if spring-tx is present.
  *
  * @param beforeBegin runs on the thread of a transaction; null for a reactive manager
  */
-record TransactionStarts(@Nullable Runnable beforeBegin) implements TransactionExecutionListener {
+record TransactionStarts(
+        ConfigurableTransactionManager manager, @Nullable Runnable beforeBegin)
+        implements TransactionExecutionListener, ApplicationCallbacks.Own {
     // Justification: static, because a subscriber does not tell which manager its transaction belongs to.
     private static final Map<TransactionExecution, Long> REACTIVE = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -28,7 +30,8 @@ record TransactionStarts(@Nullable Runnable beforeBegin) implements TransactionE
         var listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
         if (listeners.stream().noneMatch(TransactionStarts.class::isInstance)) {
             // The application's listeners may run statements.
-            listeners.add(0, new TransactionStarts(bean instanceof PlatformTransactionManager ? beforeBegin : null));
+            listeners.add(
+                    0, new TransactionStarts(manager, bean instanceof PlatformTransactionManager ? beforeBegin : null));
             manager.setTransactionExecutionListeners(listeners);
         }
         return true;
@@ -66,6 +69,16 @@ record TransactionStarts(@Nullable Runnable beforeBegin) implements TransactionE
     }
 
     @Override
+    public void beforeCommit(TransactionExecution transaction) {
+        Transactions.beforeEnd(manager, transaction, true);
+    }
+
+    @Override
+    public void beforeRollback(TransactionExecution transaction) {
+        Transactions.beforeEnd(manager, transaction, false);
+    }
+
+    @Override
     public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
         ended(transaction);
     }
@@ -78,6 +91,8 @@ record TransactionStarts(@Nullable Runnable beforeBegin) implements TransactionE
     private void ended(TransactionExecution transaction) {
         if (beforeBegin == null) {
             REACTIVE.remove(transaction);
+        } else {
+            EvictionWaits.afterEnd();
         }
     }
 }

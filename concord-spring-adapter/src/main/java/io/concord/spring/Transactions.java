@@ -3,13 +3,14 @@ package io.concord.spring;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
-import io.concord.spi.Failures;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -21,7 +22,7 @@ import org.springframework.util.ClassUtils;
  * <p>Inside a JTA transaction that it has not begun, Spring reports a commit when its own method returns. It reports the real end
  * later. The changes are then sent both times.
  */
-final class Transactions implements TransactionSynchronization {
+final class Transactions implements TransactionSynchronization, ApplicationCallbacks.Own {
     static final boolean HAS_JTA =
             ClassUtils.isPresent("jakarta.transaction.Synchronization", Transactions.class.getClassLoader());
 
@@ -33,6 +34,7 @@ final class Transactions implements TransactionSynchronization {
     private static final ThreadLocal<Long> SWITCHED = new ThreadLocal<>();
 
     private final long beganNanos;
+    private final EvictionWaits waits = new EvictionWaits();
 
     /** The transaction of another manager, whose connection stays in use during this one. */
     private @Nullable Transactions around;
@@ -53,6 +55,7 @@ final class Transactions implements TransactionSynchronization {
     private boolean isReported;
     private boolean completing;
     private boolean partlyRolledBack;
+    private boolean isSending;
 
     private Transactions(long beganNanos) {
         this.beganNanos = beganNanos;
@@ -69,6 +72,30 @@ final class Transactions implements TransactionSynchronization {
             } else {
                 register(now).isReported = true;
             }
+        }
+    }
+
+    /** Notes that the database commits or rolls back the thread's transaction now. */
+    static void beforeEnd(ConfigurableTransactionManager manager, TransactionExecution transaction, boolean commits) {
+        var current = CURRENT.get();
+        if (current != null
+                && transaction instanceof DefaultTransactionStatus status
+                && status.isNewTransaction()
+                && status.isNewSynchronization()) {
+            current.waits.beforeEnd(manager, status, commits);
+        }
+    }
+
+    /** Runs the wait for a sent change: with the {@link EvictionWaits} of the thread's transaction if that is ending, or else now. */
+    static void await(ObservedWait observed, boolean throwsFailure, Runnable wait) {
+        var current = CURRENT.get();
+        if (current == null || (current.commitReported && !current.isSending)) {
+            observed.run(wait);
+            return;
+        }
+        current.waits.add(observed, throwsFailure, wait);
+        if (!current.isSending) {
+            current.waits.runUnlessPostponed();
         }
     }
 
@@ -199,7 +226,7 @@ final class Transactions implements TransactionSynchronization {
     public void beforeCommit(boolean readOnly) {
         completing = true;
         if (changes != null) {
-            changes.beforeCommit();
+            ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
             CommitListeners.await(changes.announce());
         }
         if (atomic && !readOnly) {
@@ -231,6 +258,7 @@ final class Transactions implements TransactionSynchronization {
                 end(repeated, STATUS_UNKNOWN);
             }
         } finally {
+            waits.afterCompletion();
             DataAge.noteEnd();
             if (equals(CURRENT.get())) {
                 CURRENT.remove();
@@ -239,9 +267,16 @@ final class Transactions implements TransactionSynchronization {
     }
 
     private void end(@Nullable CacheTransaction due, int status) {
-        if (due == null) {
-            return;
+        try {
+            if (due != null) {
+                send(due, status);
+            }
+        } finally {
+            waits.runUnlessPostponed();
         }
+    }
+
+    private void send(CacheTransaction due, int status) {
         var outcome = switch (status) {
             case STATUS_COMMITTED -> partlyRolledBack ? Outcome.UNKNOWN : Outcome.COMMITTED;
             case STATUS_ROLLED_BACK -> atomic ? Outcome.ROLLED_BACK : Outcome.UNKNOWN;
@@ -249,12 +284,15 @@ final class Transactions implements TransactionSynchronization {
         };
         var before = CURRENT.get();
         CURRENT.set(this);
+        isSending = true;
         try {
-            // An interrupt must not make a committed transaction look failed.
-            due.end(outcome, CompletableFuture::join).toCompletableFuture().join();
-        } catch (CompletionException e) {
-            throw Stages.unchecked(Failures.cause(e));
+            var observed = ObservedWait.of(due);
+            var sent = due.end(outcome, CompletableFuture::join).toCompletableFuture();
+            if (!sent.isDone() || sent.isCompletedExceptionally() || !observed.equals(ObservedWait.NONE)) {
+                waits.add(observed, false, () -> Stages.join(sent));
+            }
         } finally {
+            isSending = false;
             CURRENT.set(before);
         }
     }

@@ -144,8 +144,8 @@ record Writes(
                         : call.source.aspect().getErrorHandler(),
                 failure);
         Predicate<CompletionStage<?>> awaitNow = stage -> call == null
-                ? Stages.await(cache.awaited(stage, atOnce))
-                : call.awaitWrite(cache.awaited(stage, atOnce), continuations, failed);
+                ? observed(write).get(() -> Stages.await(cache.awaited(stage, atOnce)))
+                : call.awaitWrite(cache.awaited(stage, atOnce), observed(write), continuations, failed);
         var transaction = write.isLoad()
                 ? null
                 : call == null
@@ -166,7 +166,7 @@ record Writes(
             if (!found.isDone()) {
                 found.complete(awaitNow.test(stage));
             } else if (call == null || !call.run().isReplaying()) {
-                await(stage, failed);
+                await(cache.awaited(stage, false), failed);
             }
         });
         found.complete(false);
@@ -174,11 +174,16 @@ record Writes(
     }
 
     /** Adds a write to the last batch of a transaction that is ending. */
-    void sendAtEnd(CacheTransaction ending, Write write, Consumer<RuntimeException> failed) {
+    void sendAtEnd(CacheTransaction ending, Write write, boolean throwsFailure, Consumer<RuntimeException> failed) {
         ending.write(
-                false,
-                () -> CompletableFuture.completedFuture(write).thenCompose(due -> start(due, ending)),
-                stage -> await(stage, failed));
+                false, () -> CompletableFuture.completedFuture(write).thenCompose(due -> start(due, ending)), stage -> {
+                    var awaited = cache.awaited(stage, false);
+                    Transactions.await(observed(write), throwsFailure, () -> await(awaited, failed));
+                });
+    }
+
+    private ObservedWait observed(Write write) {
+        return write.isLoad() ? ObservedWait.NONE : cache.observedWait();
     }
 
     private CompletionStage<?> start(Write write, CacheTransaction transaction) {
@@ -186,9 +191,9 @@ record Writes(
         return write.start().apply(cache.in(call));
     }
 
-    private void await(CompletionStage<?> write, Consumer<RuntimeException> failed) {
+    private static void await(CompletionStage<?> write, Consumer<RuntimeException> failed) {
         try {
-            Stages.await(cache.awaited(write, false));
+            Stages.await(write);
         } catch (RuntimeException e) {
             failed.accept(e);
         }

@@ -36,6 +36,7 @@ class AdapterArchitectureTest {
                         "org.aopalliance..",
                         "org.reactivestreams..",
                         "reactor..",
+                        "io.micrometer.observation",
                         "kotlin..",
                         "kotlinx.coroutines..",
                         "io.concord.cache.internal",

@@ -1,6 +1,7 @@
 package io.concord.cache;
 
 import io.concord.cache.CacheChange.AfterRollback;
+import io.concord.cache.internal.ChangedCaches;
 import io.concord.cache.store.Relay;
 import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.ResultStore.Held;
@@ -8,6 +9,8 @@ import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.ResultPolicy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The changes of one call or transaction. It keeps the last change of each entry, answers the transaction's own reads, and sends
  * the changes together. Spring and CDI fill it through {@link ResultCall}, and Hibernate directly. Thread-safe.
  */
-public final class ChangeSet implements CacheTransaction.Changes {
+public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches {
     /** A transaction with more changes or loads than this clears the cache instead of remembering more keys. */
     private static final int TARGETS_MAX = 100_000;
 
@@ -302,11 +305,26 @@ public final class ChangeSet implements CacheTransaction.Changes {
     }
 
     @Override
+    public synchronized List<ResultPolicy> policies() {
+        var policies = new ArrayList<ResultPolicy>();
+        for (var change : changes.values()) {
+            if (!policies.contains(change.cache.policy)) {
+                policies.add(change.cache.policy);
+            }
+        }
+        return policies;
+    }
+
+    @Override
+    public synchronized boolean needsSettling() {
+        return !isSettled && (changes.size() > 1 || changes.values().stream().anyMatch(change -> !change.isSent));
+    }
+
+    @Override
     public CompletionStage<?> settle() {
         List<CacheChange> due;
         synchronized (this) {
-            boolean isDue = !isSettled
-                    && (changes.size() > 1 || changes.values().stream().anyMatch(change -> !change.isSent));
+            boolean isDue = needsSettling();
             isSettled = true;
             endPrivateState();
             due = isDue ? List.copyOf(changes.values()) : List.of();

@@ -11,8 +11,10 @@ import io.concord.spring.ConcordSpringCache;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.cache.JCacheMetrics;
+import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +36,29 @@ class MetersTest {
     @AfterEach
     void close() {
         provider.close();
+    }
+
+    @Test
+    void the_wait_of_an_eviction_has_a_timer_with_either_manager() {
+        for (var manager : List.of("concord.cache.defaults.values=local", "spring.cache.type=jcache")) {
+            var meters = new SimpleMeterRegistry();
+            var observations = ObservationRegistry.create();
+            observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
+
+            Applications.withCaching()
+                    .withBean(ObservationRegistry.class, () -> observations)
+                    .withPropertyValues(
+                            manager, "spring.cache.cache-names=books", "concord.client.timeout-millis=60000")
+                    .run(context -> Objects.requireNonNull(
+                                    context.getBean(CacheManager.class).getCache("books"))
+                            .evict("emma"));
+
+            assertThat(meters.get("cache.eviction.wait")
+                            .tag("cache", "books")
+                            .timer()
+                            .count())
+                    .isOne();
+        }
     }
 
     @Test
