@@ -39,6 +39,7 @@ import org.springframework.util.unit.DataSize;
  *     default is {@code fail} for shared values and {@code miss} for local ones
  * @param verify the share of the hits, from 0 to 1, for which the method runs as well, to find wrong values
  * @param followDatabase whether a change of a table evicts the results that were read from it. The values are local then
+ * @param staleMaxAge see {@link #withStaleMaxAge}; if empty, {@code concord.client.stale-max-age} decides
  */
 public record CacheSettings(
         Optional<Duration> timeToLive,
@@ -53,7 +54,8 @@ public record CacheSettings(
         Optional<Values> values,
         boolean onUnavailableSet,
         double verify,
-        boolean followDatabase) {
+        boolean followDatabase,
+        Optional<Duration> staleMaxAge) {
     /**
      * Entries never expire, keys have no prefix, null is cached, failures are thrown, writes are awaited, and there are no tags.
      */
@@ -62,6 +64,10 @@ public record CacheSettings(
 
     public CacheSettings {
         timeToLive.ifPresent(CacheSettings::requirePositive);
+        if (staleMaxAge.isPresent() && staleMaxAge.get().toMillis() <= 0) {
+            throw new IllegalArgumentException("stale-max-age is " + staleMaxAge.get()
+                    + "; it must be at least 1 ms, or not set for values of any age");
+        }
         tags = Set.copyOf(tags);
         ConcordCaches.requireTags(tags);
         if (onIncompatibleValue == Fallback.STALE) {
@@ -71,6 +77,38 @@ public record CacheSettings(
             throw new IllegalArgumentException(
                     "verify is " + verify + "; it must be a share from 0 to 1, such as 0.01");
         }
+    }
+
+    /** Creates settings that leave the maximum age of stale values to the client. */
+    public CacheSettings(
+            Optional<Duration> timeToLive,
+            String keyPrefix,
+            boolean allowNullValues,
+            Fallback onIncompatibleValue,
+            Fallback onUnavailable,
+            boolean awaitWrites,
+            Set<String> tags,
+            Eviction eviction,
+            boolean readsRenew,
+            Optional<Values> values,
+            boolean onUnavailableSet,
+            double verify,
+            boolean followDatabase) {
+        this(
+                timeToLive,
+                keyPrefix,
+                allowNullValues,
+                onIncompatibleValue,
+                onUnavailable,
+                awaitWrites,
+                tags,
+                eviction,
+                readsRenew,
+                values,
+                onUnavailableSet,
+                verify,
+                followDatabase,
+                Optional.empty());
     }
 
     /** Creates settings that verify no hits, and follow no database. */
@@ -189,6 +227,7 @@ public record CacheSettings(
     /** Gives expiry, sizes, {@code values} and {@code onUnavailable} to a cache that other code has created. The cache's own expiry policy overrides the expiry. */
     public void applyTo(ConcordCache<?, ?> cache) {
         cache.resultModeByDefault(values, outageChoice());
+        staleMaxAge.ifPresent(cache::staleMaxAgeByDefault);
         expiry().ifPresent(policy -> cache.expireByDefault(policy.create()));
         if (!eviction.equals(Eviction.UNSET)) {
             cache.useForResults(eviction, false);
@@ -218,6 +257,11 @@ public record CacheSettings(
             copy.onUnavailable = fallback;
             copy.onUnavailableSet = true;
         });
+    }
+
+    /** Limits how long {@link Fallback#STALE} uses a value after it was last known to be current. The instance then loads it again. */
+    public CacheSettings withStaleMaxAge(Duration age) {
+        return changed(copy -> copy.staleMaxAge = Optional.of(age));
     }
 
     /** Chooses the place of the values, see {@code docs/caches/local-caches.md}. */
@@ -287,7 +331,8 @@ public record CacheSettings(
                 copy.values,
                 copy.onUnavailableSet,
                 copy.verify,
-                copy.followDatabase);
+                copy.followDatabase,
+                copy.staleMaxAge);
     }
 
     /** The components while they are changed. */
@@ -305,5 +350,6 @@ public record CacheSettings(
         boolean onUnavailableSet = onUnavailableSet();
         double verify = verify();
         boolean followDatabase = followDatabase();
+        Optional<Duration> staleMaxAge = staleMaxAge();
     }
 }

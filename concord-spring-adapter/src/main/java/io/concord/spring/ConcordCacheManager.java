@@ -242,8 +242,9 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             cache.methods.results.repeatTagEviction(tag);
         }
         // Only an open cache can remember the eviction.
-        var lenient = !opened.isEmpty() && worksWithoutCluster();
-        if (lenient && outage.isPresent()) {
+        var lenient =
+                !opened.isEmpty() && worksWithoutCluster() ? opened.elements().nextElement().methods : null;
+        if (lenient != null && lenient.isInOutage()) {
             evictTagLater(tag);
             return 0;
         }
@@ -256,7 +257,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             if (Outage.isTemporary(e)) {
                 evictTagLater(tag);
             }
-            if (lenient && outage.explains(opened.keys().nextElement(), e)) {
+            if (lenient != null && lenient.noteOutage(e)) {
                 return 0;
             }
             throw e;

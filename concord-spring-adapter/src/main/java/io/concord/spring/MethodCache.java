@@ -70,6 +70,7 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source {
         this.follower = settings.followDatabase() ? hooks.follower() : null;
         this.unsupportedKeys = new SkippedOperations("cache '" + name + "': a call is not cached", System::nanoTime);
         this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
+        settings.staleMaxAge().ifPresent(entries::staleMaxAgeByDefault);
         var stored = entries.results(this);
         this.verifier = settings.verify() > 0 ? stored.verifier() : null;
         this.results = follower == null ? stored : followed(stored, follower);

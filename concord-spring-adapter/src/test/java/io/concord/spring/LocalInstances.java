@@ -41,10 +41,15 @@ final class LocalInstances implements AutoCloseable {
     }
 
     Instance start(UnaryOperator<ConcordCacheManagerBuilder> settings, Class<?>... beans) {
+        return start(store.endpoint(), 30_000, settings, beans);
+    }
+
+    Instance start(
+            String endpoint, int timeoutMillis, UnaryOperator<ConcordCacheManagerBuilder> settings, Class<?>... beans) {
         var properties = new Properties();
-        properties.setProperty("concord.client.endpoints", store.endpoint());
+        properties.setProperty("concord.client.endpoints", endpoint);
         properties.setProperty("concord.client.token", store.token());
-        properties.setProperty("concord.client.timeout-millis", "30000");
+        properties.setProperty("concord.client.timeout-millis", String.valueOf(timeoutMillis));
         properties.setProperty("concord.client.caches.secret*.contents", "private");
         var context = new AnnotationConfigApplicationContext();
         contexts.add(context);

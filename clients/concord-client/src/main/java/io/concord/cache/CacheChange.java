@@ -1,10 +1,12 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.OutagePolicy;
 import io.concord.cache.store.Relay;
 import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.Put;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -100,6 +102,23 @@ public final class CacheChange {
         return Stages.all(changes, change -> change.first);
     }
 
+    /** Remembers the changes that meet a known outage as evictions, and returns the others. */
+    static List<CacheChange> postponeInOutage(List<CacheChange> changes) {
+        var rest = new ArrayList<CacheChange>(changes.size());
+        for (var change : changes) {
+            // With on-unavailable=fail, each change has one attempt.
+            boolean needsNoAttempt = change.cache.policy.isOffline() || change.first.isCompletedExceptionally();
+            if (needsNoAttempt && change.cache.postpone(change.scope)) {
+                change.value = null;
+                change.isSent = true;
+                change.first.completeExceptionally(OutagePolicy.notSent());
+            } else {
+                rest.add(change);
+            }
+        }
+        return rest;
+    }
+
     /** Turns a put into an eviction. After a complete rollback, an equal value in another instance is still right. */
     void discardValue(boolean isRolledBack) {
         isDiscarded = isRolledBack && !isCertain();
@@ -163,7 +182,8 @@ public final class CacheChange {
     }
 
     private CompletionStage<Boolean> evict(Put put, long since) {
-        return put.evict(since).thenApply(this::takeStamp);
+        // A put that waits for its commit is private until then.
+        return (isPrivate || isDiscarded ? put.evict(since) : put.evictToStore(since)).thenApply(this::takeStamp);
     }
 
     private synchronized boolean takeStamp(long evicted) {

@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.OutagePolicy;
 import io.concord.cache.local.LocalCaches;
 import io.concord.cache.local.LocalEntries;
 import io.concord.cache.local.LocalSearch;
@@ -19,6 +20,7 @@ import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.settings.NearSettings;
+import java.util.EnumSet;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -29,20 +31,23 @@ public final class CacheEngine {
     private final SetupResolver settings;
     private final LocalCaches localCaches;
     private final EvictionRetries evictionRetries;
+    private final WaitLimit readLimit;
     private volatile @Nullable Subscription subscription;
 
-    /** The caches of a manager share the last two arguments. */
+    /** The caches of a manager share the last three arguments. */
     public CacheEngine(
             ConcordCache<?, ?> cache,
             CacheWiring<?, ?> wiring,
             SetupResolver settings,
             LocalCaches localCaches,
-            EvictionRetries evictionRetries) {
+            EvictionRetries evictionRetries,
+            WaitLimit readLimit) {
         this.cache = cache;
         this.wiring = wiring;
         this.settings = settings;
         this.localCaches = localCaches;
         this.evictionRetries = evictionRetries;
+        this.readLimit = readLimit;
     }
 
     /** Returns the entrance for one adapter. The steps of {@code background} must run on the threads of the manager. */
@@ -50,7 +55,11 @@ public final class CacheEngine {
         var cluster = new ClusterEntries(
                 cache, background, policy.keyPrefix(), localCaches.stamps(), settings.keepsEntries());
         var local = localEntries(cluster, settings.mode(policy));
-        var state = new ResultState(local == null ? cluster : local, policy, evictionRetries);
+        var state = new ResultState(
+                local == null ? cluster : local, policy, evictionRetries, readLimit, EnumSet.allOf(Safeguard.class));
+        if (policy instanceof OutagePolicy rule) {
+            rule.followLease(localCaches::isLeased);
+        }
         if (local == null) {
             settings.noteShared();
             wiring.store().opening().endDelay();

@@ -36,7 +36,7 @@ final class Delivery {
 
     /** Sends changes and ends the announcements. Returns the end of each change. This instance's reads of the entries wait until then. */
     static Map<CacheChange, CompletionStage<Boolean>> last(List<CacheChange> changes, Announcements announcements) {
-        var delivery = new Delivery(changes, true, announcements);
+        var delivery = new Delivery(CacheChange.postponeInOutage(changes), true, announcements);
         var free = delivery.whenFree();
         return delivery.start(() ->
                 free.thenCompose(ready -> delivery.evict(1)).whenComplete((done, failure) -> announcements.endRest()));
@@ -49,13 +49,16 @@ final class Delivery {
      * @return completes when the commit may begin; never fails
      */
     static CompletionStage<?> first(List<CacheChange> changes, List<Planned> planned, Announcements announcements) {
-        var delivery = new Delivery(changes, false, announcements);
-        if (areRelayed(changes, planned)) {
+        var delivery = new Delivery(CacheChange.postponeInOutage(changes), false, announcements);
+        if (areRelayed(delivery.changes, planned)) {
             return delivery.announceOnly(planned);
         }
         var free = delivery.whenFree();
         var done = new CompletableFuture<Boolean>();
-        delivery.start(() -> delivery.announce(planned, free).whenComplete((sent, failure) -> done.complete(true)));
+        delivery.start(() -> delivery.announce(planned, free).whenComplete((sent, failure) -> {
+            delivery.noteOutage(planned, failure);
+            done.complete(true);
+        }));
         return done;
     }
 
@@ -80,12 +83,19 @@ final class Delivery {
             change.cache.forget(change.scope);
         }
         return sendAnnouncements(planned).handle((arrived, failure) -> {
+            noteOutage(planned, failure);
             for (var change : changes) {
                 change.stampAfter = change.cache.store.stamp();
                 Stages.complete(change.first, false, failure);
             }
             return true;
         });
+    }
+
+    /** After an announcement has timed out, the evictions do not wait again. */
+    private void noteOutage(List<Planned> planned, @Nullable Throwable failure) {
+        planned.forEach(one -> one.cache().outage.note(failure));
+        changes.forEach(change -> change.cache.outage.note(failure));
     }
 
     private CompletionStage<?> sendAnnouncements(List<Planned> planned) {

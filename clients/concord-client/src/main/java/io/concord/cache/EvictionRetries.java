@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 
 /** Remembers the evictions that a manager's failed changes leave behind, and resends them together until they arrive. Thread-safe. */
 public final class EvictionRetries {
@@ -40,13 +40,13 @@ public final class EvictionRetries {
     /** The remembered evictions of one cache. */
     final class Failed {
         private final ResultStore store;
-        private final AtomicInteger unsettled;
+        private final IntConsumer unsettled;
         private final Map<Scope, Eviction> evictions = new LinkedHashMap<>();
         private volatile boolean isEmpty = true;
         private boolean hasOverflown;
 
-        /** @param unsettled is one higher while the cache has such evictions */
-        Failed(ResultStore store, AtomicInteger unsettled) {
+        /** @param unsettled gets 1 when the cache begins to have such evictions, and -1 when they have arrived */
+        Failed(ResultStore store, IntConsumer unsettled) {
             this.unsettled = unsettled;
             this.store = store;
         }
@@ -64,7 +64,7 @@ public final class EvictionRetries {
                 }
                 isEmpty = false;
                 if (affected.add(this)) {
-                    unsettled.incrementAndGet();
+                    unsettled.accept(1);
                 }
                 if (!isRetrying) {
                     retryLater(store);
@@ -173,7 +173,7 @@ public final class EvictionRetries {
             for (var cache : affected) {
                 cache.evictions.clear();
                 cache.isEmpty = true;
-                cache.unsettled.decrementAndGet();
+                cache.unsettled.accept(-1);
                 cache.hasOverflown = false;
             }
             affected.clear();

@@ -70,12 +70,14 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
             return CompletableFuture.completedFuture(
                     own.put() == null ? null : own.put().read());
         }
-        return load.value().isUnchangedSince(load.stamp()).handle((unchanged, failure) -> {
-            if (failure != null) {
-                cache.policy.isMiss(Failures.cause(failure));
-            }
-            return failure == null && unchanged ? load.value().read() : null;
-        });
+        return cache.outage
+                .limit(load.value().isUnchangedSince(load.stamp()), false)
+                .handle((unchanged, failure) -> {
+                    if (failure != null) {
+                        cache.policy.isMiss(Failures.cause(failure));
+                    }
+                    return failure == null && unchanged ? load.value().read() : null;
+                });
     }
 
     /** Returns the stamp with which a load is stored that has missed at this one. */
@@ -156,7 +158,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
             return put(slot, value, Set.of(), stamp);
         }
         removeAtRollback(transaction, slot.scope());
-        return cache.change(
+        return cache.changeOrPostpone(
                 slot.scope(),
                 () -> slot.fill(value, cache.policy.tags(slot.key(), value), stamp, true)
                         .thenApply(filled -> droppedIfFailed(transaction, slot, filled))
@@ -167,7 +169,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags) {
         var transaction = transactionOfChange();
         return transaction == null
-                ? cache.change(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)))
+                ? cache.changeOrPostpone(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)))
                 : put(slot, value, tags, transaction.defers() ? cache.store.stamp() : Put.ANY_TIME);
     }
 
@@ -175,7 +177,11 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     public CompletionStage<?> put(EntrySlot slot, Object value, Set<String> tags, long stamp) {
         var transaction = transactionOfChange();
         if (putsAtOnce()) {
-            return cache.change(slot.scope(), () -> {
+            if (cache.policy.isOffline()) {
+                // The cluster can return before the commit, and other instances then load the old row.
+                repeat(slot.scope());
+            }
+            return cache.changeOrPostpone(slot.scope(), () -> {
                 var all = allTags(slot, value, tags);
                 keepAfterEnd(transaction, slot, value, all);
                 return slot.put(value, all);
@@ -186,14 +192,14 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         }
         if (!cache.store.allowsDelay()) {
             repeat(slot.scope());
-            return cache.change(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)));
+            return cache.changeOrPostpone(slot.scope(), () -> slot.put(value, allTags(slot, value, tags)));
         }
         Held held;
         try {
             held = slot.hold(value, allTags(slot, value, tags));
         } catch (RuntimeException e) {
             repeat(slot.scope());
-            return cache.change(slot.scope(), () -> CompletableFuture.failedFuture(e));
+            return cache.changeOrPostpone(slot.scope(), () -> CompletableFuture.failedFuture(e));
         }
         long since = stamp == Put.ANY_TIME
                 ? stamp
@@ -237,8 +243,8 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
 
     /** Other instances can have loaded the old row before the commit. Uses the present value, which may be that of a later put. */
     private CompletionStage<?> putAgain(EntrySlot slot, Set<String> tags) {
-        return cache.read(slot, slot::read)
-                .thenCompose(read -> cache.change(slot.scope(), () -> {
+        return cache.readWithoutLimit(slot, slot::read)
+                .thenCompose(read -> cache.changeOrPostpone(slot.scope(), () -> {
                     var present = read.value();
                     return (present == null ? cache.store.discard(slot.scope()) : slot.put(present, tags))
                             .thenApply(done -> true);
@@ -263,7 +269,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         }
         if (own.isChanged()) {
             repeat(scope);
-            cache.change(scope, () -> cache.store.discard(scope));
+            cache.changeOrPostpone(scope, () -> cache.store.discard(scope));
         }
         if (putsAtOnce()) {
             return cache.afterEarlierChanges(scope, write).thenApply(filled -> {
@@ -280,7 +286,8 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
                     }
                 })
                 .thenCompose(filled -> filled.stored() && hasFailed(transaction)
-                        ? cache.change(scope, () -> cache.store.discard(scope).thenApply(done -> filled))
+                        ? cache.changeOrPostpone(
+                                scope, () -> cache.store.discard(scope).thenApply(done -> filled))
                         : CompletableFuture.completedFuture(filled));
     }
 
@@ -298,7 +305,10 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     /** See {@link io.concord.jcache.api.CachedResults#expectChange}. */
     public void plan(Scope scope, boolean isCertain) {
         var transaction = call.transaction();
-        if (transaction != null && !transaction.open().hasEnded() && !cache.policy.isOffline()) {
+        if (transaction != null
+                && !transaction.open().hasEnded()
+                && !cache.policy.isOffline()
+                && !cache.outage.isPresent()) {
             ChangeSet.of(transaction).plan(new Delivery.Planned(cache, scope, isCertain));
         }
     }

@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.OutagePolicy;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.ResultStore;
 import io.concord.cache.store.ResultStore.EntrySlot;
@@ -22,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Orders this instance's reads and writes of one cache, whatever call they belong to. A read waits for the writes of its entry, and
- * a change that fails is resent as an eviction. Thread-safe.
+ * Orders this instance's reads and writes of one cache, whatever call they belong to. A read waits for the writes of its entry, unless
+ * they have acted here already. A change that fails is resent as an eviction. Thread-safe.
  */
 public final class ResultState implements OwnWrites {
     private static final int DETACHED_MAX = 64;
@@ -31,6 +32,7 @@ public final class ResultState implements OwnWrites {
 
     final ResultStore store;
     final ResultPolicy policy;
+    public final OutageRules outage;
 
     /** Keys whose last value could not be stored. */
     final Set<Scope> unstored = ConcurrentHashMap.newKeySet();
@@ -41,26 +43,40 @@ public final class ResultState implements OwnWrites {
     private final Set<Safeguard> safeguards;
     private final EvictionRetries.Failed failed;
 
-    /** Counts the writes under way, and one more while evictions wait for their retry. A hit reads only this. */
+    /** Counts the writes under way, and one more while evictions wait for their retry. */
     private final AtomicInteger unsettled = new AtomicInteger();
 
     private final PendingWrites writes = new PendingWrites(unsettled);
+
+    /** Like {@link #unsettled}, without the notices that this instance has applied. A local hit reads only this. */
+    private final AtomicInteger unapplied = new AtomicInteger();
+
+    private final PendingWrites awaitedByReads = new PendingWrites(unapplied);
 
     /** The writes that an eviction must not overtake. Evictions among themselves need no order. */
     private final PendingWrites storing = new PendingWrites(new AtomicInteger());
 
     private final Semaphore detached = new Semaphore(DETACHED_MAX);
 
-    /** @param evictionRetries shared by the caches of a manager */
-    public ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries) {
-        this(store, policy, evictionRetries, EnumSet.allOf(Safeguard.class));
+    ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries) {
+        this(store, policy, evictionRetries, WaitLimit.forCluster(), EnumSet.allOf(Safeguard.class));
     }
 
-    ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries, Set<Safeguard> safeguards) {
+    /** The caches of a manager share the retries and the limit. */
+    ResultState(
+            ResultStore store,
+            ResultPolicy policy,
+            EvictionRetries evictionRetries,
+            WaitLimit readLimit,
+            Set<Safeguard> safeguards) {
         this.store = store;
         this.policy = policy;
         this.safeguards = safeguards;
-        this.failed = evictionRetries.new Failed(store, unsettled);
+        this.failed = evictionRetries.new Failed(store, step -> {
+            unsettled.addAndGet(step);
+            unapplied.addAndGet(step);
+        });
+        this.outage = new OutageRules(store, policy, readLimit);
     }
 
     @Override
@@ -82,15 +98,37 @@ public final class ResultState implements OwnWrites {
         return !writes.concern(scope) && failed.isEmpty();
     }
 
+    @Override
+    public boolean isApplied() {
+        return unapplied.get() == 0;
+    }
+
+    @Override
+    public boolean isApplied(Scope scope) {
+        return !awaitedByReads.concern(scope) && failed.isEmpty();
+    }
+
     /** Does not count the read. */
     CompletionStage<ReadResult> read(EntrySlot slot, Supplier<CompletionStage<ReadResult>> read) {
+        Supplier<CompletionStage<ReadResult>> whole = () -> readWithoutLimit(slot, read);
+        return !isApplied(slot.scope()) && store.isLeased()
+                ? outage.readAfterChanges(whole, () -> new ReadResult(null, LoadOwner.OFFLINE))
+                : outage.read(whole, () -> skip(slot));
+    }
+
+    /** Answers a read without the cluster. */
+    ReadResult skip(EntrySlot slot) {
+        store.skipped();
+        return offline(slot);
+    }
+
+    CompletionStage<ReadResult> readWithoutLimit(EntrySlot slot, Supplier<CompletionStage<ReadResult>> read) {
         if (policy.isOffline()) {
-            store.skipped();
-            return CompletableFuture.completedFuture(offline(slot));
+            return CompletableFuture.completedFuture(skip(slot));
         }
-        var readResult = isSettled(slot.scope()) || !has(Safeguard.EVICT_BEFORE_READ)
+        var readResult = isApplied(slot.scope()) || !has(Safeguard.EVICT_BEFORE_READ)
                 ? read.get()
-                : whenSettled(slot.scope()).thenCompose(settled -> read.get());
+                : whenApplied(slot.scope()).thenCompose(applied -> read.get());
         return readResult.thenCompose(this::afterRead).exceptionally(failure -> {
             store.notRead(failure);
             if (!policy.isMiss(Failures.cause(failure))) {
@@ -112,13 +150,13 @@ public final class ResultState implements OwnWrites {
         return new ReadResult(store.servesStale() ? slot.stale() : null, LoadOwner.OFFLINE);
     }
 
-    private CompletionStage<?> whenSettled(Scope scope) {
-        return writes.ended(scope).thenCompose(ended -> failed.resend());
+    private CompletionStage<?> whenApplied(Scope scope) {
+        return outage.after(awaitedByReads.ended(scope)).thenCompose(ended -> failed.resend());
     }
 
     /** Runs the write of a loaded value. Its failure goes only to the policy. */
     CompletionStage<FillResult> fill(Scope entry, Supplier<CompletionStage<FillResult>> write) {
-        return track(entry, Stages.of(write)).handle((filled, failure) -> {
+        var ended = track(entry, Stages.of(write)).handle((filled, failure) -> {
             if (failure == null || Stages.isOutage(failure)) {
                 unstored.remove(entry);
             } else if (unstored.add(entry) && unstored.size() > UNSTORED_MAX) {
@@ -129,6 +167,7 @@ public final class ResultState implements OwnWrites {
             }
             return failure == null ? filled : FillResult.NOTHING;
         });
+        return outage.limit(ended, FillResult.NOTHING);
     }
 
     /**
@@ -149,16 +188,38 @@ public final class ResultState implements OwnWrites {
     }
 
     <T> CompletionStage<T> afterEarlierChanges(Scope entry, Supplier<CompletionStage<T>> write) {
-        return track(entry, whenSettled(entry).thenCompose(settled -> write.get()));
+        return track(
+                entry,
+                whenApplied(entry)
+                        .thenCompose(applied -> write.get())
+                        .whenComplete((done, failure) -> outage.note(failure)));
     }
 
     private <T> CompletionStage<T> track(Scope scope, CompletionStage<T> write) {
-        return writes.track(scope, storing.track(scope, write));
+        return writes.track(scope, storing.track(scope, awaitedByReads.track(scope, write)));
     }
 
     /** Runs a write that invalidates the scope. If it fails, the old values go as soon as possible. */
     <T> CompletionStage<T> change(Scope scope, Supplier<CompletionStage<T>> write) {
-        return track(scope, started(scope, write));
+        return writes.track(scope, storing.track(scope, started(scope, write)));
+    }
+
+    /** Like {@link #change}, for a write that is not part of a {@link Delivery}. In an outage, only its key is remembered. */
+    <T> CompletionStage<T> changeOrPostpone(Scope scope, Supplier<CompletionStage<T>> write) {
+        return policy.isOffline() && postpone(scope)
+                ? CompletableFuture.failedFuture(OutagePolicy.notSent())
+                : change(scope, write);
+    }
+
+    /** Remembers a change as an eviction during an outage. Returns false if the caller must send it. */
+    boolean postpone(Scope scope) {
+        if (!outage.isPresent() || !store.allowsDelay()) {
+            return false;
+        }
+        changeListener.accept(scope);
+        evictLater(scope);
+        // If the outage has just ended, the recovery may not have seen this eviction.
+        return outage.isPresent();
     }
 
     /** Like {@link #change}, for a write that stores no value. */
@@ -185,11 +246,16 @@ public final class ResultState implements OwnWrites {
     }
 
     private <T> CompletionStage<T> started(Scope scope, Supplier<CompletionStage<T>> write) {
+        boolean appliesAtOnce = store.appliesAtOnce(scope);
         forget(scope);
-        return Stages.of(write)
-                .whenComplete((done, failure) -> store.stamp())
+        var ended = Stages.of(write)
+                .whenComplete((done, failure) -> {
+                    store.stamp();
+                    outage.note(failure);
+                })
                 .exceptionallyCompose(failure ->
                         removeAfter(failure, scope).thenCompose(removed -> CompletableFuture.failedFuture(failure)));
+        return appliesAtOnce ? ended : awaitedByReads.track(scope, ended);
     }
 
     /** Removes the old value after a failed change, now or later. Fails if the value is still there. */
@@ -211,7 +277,14 @@ public final class ResultState implements OwnWrites {
 
     /** Completes when a write can go out at once, and cannot overtake an earlier one of this instance that it depends on. */
     CompletionStage<?> whenFree(Scope scope, boolean stores) {
-        return (stores ? writes : storing).ended(scope).thenCompose(ended -> store.whenOpen());
+        var earlier = outage.after((stores ? writes : storing).ended(scope)).toCompletableFuture();
+        // Notices act in the order of their start, so none waits for the confirmation of another.
+        var free = earlier.isDone()
+                ? earlier
+                : store.whenRouted()
+                        .thenCompose(
+                                routed -> store.relay() == null ? earlier : outage.after(store.whenEvictionsStarted()));
+        return free.thenCompose(ended -> store.whenOpen());
     }
 
     public CompletionStage<?> beforeTagEviction() {
@@ -219,11 +292,11 @@ public final class ResultState implements OwnWrites {
         if (store.stamp() == 0) {
             changeListener.accept(Scope.ALL);
         }
-        return writes.ended(Scope.ALL);
+        return outage.after(awaitedByReads.ended(Scope.ALL));
     }
 
     public void evictLater(Scope scope) {
-        store.forget(scope);
+        store.forgetUnsent(scope);
         if (has(Safeguard.REMEMBER_EVICTIONS)) {
             failed.add(scope);
         }
@@ -231,6 +304,6 @@ public final class ResultState implements OwnWrites {
 
     @Override
     public CompletionStage<?> flush() {
-        return whenSettled(Scope.ALL);
+        return writes.ended(Scope.ALL).thenCompose(ended -> failed.resend());
     }
 }

@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.LeaseWait;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.operation.ClusterEntries;
 import io.concord.cache.store.Caller;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link ResultCall}, and lets threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-final class Results implements CachedResults, ResultParts.Source, LocalHits.Source {
+final class Results implements CachedResults, ResultParts.Source, LocalHits.Source, LeaseWait {
     private static final Object ABSENT = new Object();
 
     private final Parts cache;
@@ -113,6 +114,11 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     @Override
     public CompletionStage<?> whenReady() {
         return isLocal() ? refreshStamp() : Stages.DONE;
+    }
+
+    @Override
+    public CompletionStage<?> whenReadyOrLate() {
+        return state().outage.limit(whenReady().thenApply(ready -> true), false);
     }
 
     private ResultCall rules() {

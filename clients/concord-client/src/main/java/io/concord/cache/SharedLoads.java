@@ -3,6 +3,7 @@ package io.concord.cache;
 import io.concord.cache.store.ResultStore;
 import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.ResultStore.LoadOwner;
+import io.concord.cache.store.ResultStore.ReadResult;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CallContext;
@@ -125,6 +126,7 @@ public final class SharedLoads {
         private final long sinceNanos = System.nanoTime();
         private long waitedNanos;
         private boolean askedAgain;
+        private boolean wasUnanswered;
         private boolean claimed;
         private boolean loaded;
         private boolean detached;
@@ -137,13 +139,11 @@ public final class SharedLoads {
 
         /** After a miss, the caller's own step completes the stage. A nested stage would leave that to the thread of the answer. */
         CompletionStage<Object> ask() {
-            var asked = state.read(
-                            slot,
-                            () -> waitedNanos > 0 ? slot.claimAgain(id, CLAIM_MILLIS) : slot.claim(id, CLAIM_MILLIS))
-                    .toCompletableFuture();
+            var asked = read();
             Executor next = step -> {
                 var readResult = asked.join();
                 claimed = readResult.loadOwner() == LoadOwner.THIS_CALLER;
+                wasUnanswered = readResult.loadOwner() == LoadOwner.OFFLINE;
                 if (readResult.value() != null) {
                     step.run();
                 } else {
@@ -155,6 +155,28 @@ public final class SharedLoads {
                             ? CompletableFuture.completedFuture(readResult.value())
                             : missed(readResult.loadOwner()),
                     next);
+        }
+
+        /** Waits in vain only once. Releases a claim that arrives after that, because other instances would wait for it. */
+        private CompletableFuture<ReadResult> read() {
+            if (wasUnanswered && state.outage.isClusterLate() && !store.isLeased()) {
+                return CompletableFuture.completedFuture(state.skip(slot));
+            }
+            var granted = new CompletableFuture<Boolean>();
+            var asked = state.read(
+                    slot,
+                    () -> claim().whenComplete((answer, failure) ->
+                            granted.complete(failure == null && answer.loadOwner() == LoadOwner.THIS_CALLER)));
+            granted.thenAcceptBoth(asked, (isGranted, used) -> {
+                if (isGranted && used.loadOwner() != LoadOwner.THIS_CALLER) {
+                    slot.release(id);
+                }
+            });
+            return asked.toCompletableFuture();
+        }
+
+        private CompletionStage<ReadResult> claim() {
+            return waitedNanos > 0 ? slot.claimAgain(id, CLAIM_MILLIS) : slot.claim(id, CLAIM_MILLIS);
         }
 
         private CompletionStage<Object> missed(LoadOwner loadOwner) {

@@ -21,6 +21,7 @@ import io.concord.jcache.api.Values;
 import io.concord.jcache.api.VersionedValue;
 import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.processor.Invocations;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,8 +43,8 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     ClusteredCache(ConcordCacheManager manager, OpenCache<K, V> open) {
         super(open);
         this.manager = manager;
-        this.engine =
-                new CacheEngine(this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries);
+        this.engine = new CacheEngine(
+                this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries, manager.readLimit);
     }
 
     void reportTo(Reporter reporter) {
@@ -285,6 +286,11 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @Override
     public void resultModeByDefault(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
         open.settings().addMode(values, onUnavailable);
+    }
+
+    @Override
+    public void staleMaxAgeByDefault(Duration age) {
+        open.settings().addStaleMaxAge(age);
     }
 
     @Override

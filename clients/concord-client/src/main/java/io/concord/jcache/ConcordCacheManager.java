@@ -1,6 +1,7 @@
 package io.concord.jcache;
 
 import io.concord.cache.EvictionRetries;
+import io.concord.cache.WaitLimit;
 import io.concord.cache.local.LocalCaches;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
@@ -34,6 +35,7 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.cache.Cache;
 import javax.cache.CacheException;
@@ -52,6 +54,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final EvictionRetries evictionRetries = new EvictionRetries();
+    final WaitLimit readLimit = WaitLimit.forCluster();
     final LocalCaches localCaches;
     private final ConcordCachingProvider provider;
     private final URI uri;
@@ -297,6 +300,11 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     @Override
     public Runnable suspendLoans() {
         return factory.borrower().suspend();
+    }
+
+    @Override
+    public void followAvailability(BooleanSupplier answers) {
+        readLimit.extendWhile(answers);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.concord.settings;
 
 import io.concord.core.model.Namespace;
+import io.concord.core.protocol.Durations;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -22,13 +24,14 @@ public record CacheOptions(
         boolean reopens,
         Choice values,
         Choice onUnavailable,
+        Choice staleMaxAge,
         Choice contents,
         String prefix) {
     public static final CacheOptions STANDARD = of(SettingSources.none(), false);
 
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,18}) ?(?:([KMGT])I?B|B)?");
 
-    /** A setting for all caches and for single ones. Its value is one of a few words, in upper case. */
+    /** A setting for all caches and for single ones. Its value is one of a few words, in upper case, or a duration in ISO 8601. */
     public record Choice(Optional<String> ofAll, Map<String, String> ofCaches) {
         static Choice of(SettingSources sources, ClientKey key, String... words) {
             var rule = "it must be " + String.join(" or ", words);
@@ -36,6 +39,11 @@ public record CacheOptions(
                     .filter(text::equalsIgnoreCase)
                     .findFirst()
                     .map(word -> word.toUpperCase(Locale.ROOT));
+            return of(sources, key, parser, rule);
+        }
+
+        private static Choice of(
+                SettingSources sources, ClientKey key, Function<String, Optional<String>> parser, String rule) {
             var found = sources.anywhere(key);
             var ofAll = found.flatMap(given -> parser.apply(given.value().toString()));
             if (found.isPresent() && ofAll.isEmpty()) {
@@ -61,6 +69,11 @@ public record CacheOptions(
                 reopens,
                 Choice.of(sources, ClientKey.VALUES, "shared", "local"),
                 Choice.of(sources, ClientKey.ON_UNAVAILABLE, "fail", "miss", "stale"),
+                Choice.of(
+                        sources,
+                        ClientKey.STALE_MAX_AGE,
+                        CacheOptions::age,
+                        "it must be at least 1 ms: " + Durations.EXAMPLES),
                 Choice.of(sources, ClientKey.CONTENTS, "visible", "private"),
                 prefix(sources));
         var name = Namespace.DEFAULT.name();
@@ -88,6 +101,12 @@ public record CacheOptions(
         return Optional.of(text)
                 .filter(given -> given.matches("(?i)true|false"))
                 .map(Boolean::valueOf);
+    }
+
+    private static Optional<String> age(String text) {
+        return Durations.parse(text)
+                .filter(age -> age.compareTo(Duration.ofMillis(1)) >= 0)
+                .map(Duration::toString);
     }
 
     private static Optional<Long> count(String text) {

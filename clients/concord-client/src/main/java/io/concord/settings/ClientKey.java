@@ -123,6 +123,9 @@ public enum ClientKey {
     ON_UNAVAILABLE(
             "concord.client.on-unavailable",
             "what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), or answer from memory (`stale`)"),
+    STALE_MAX_AGE(
+            "concord.client.stale-max-age",
+            "how long `stale` uses a value after it was last known to be current, such as `5s`; by default without a limit"),
     CONTENTS(
             "concord.client.contents",
             "whether callers that may read a cache can look at its local keys and values: `visible` (default) or `private`"),

@@ -42,6 +42,7 @@ final class SettingSources {
             "share-values",
             "values",
             "on-unavailable",
+            "stale-max-age",
             "contents");
 
     private final Properties properties;

@@ -2,6 +2,7 @@ package io.concord.spi;
 
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** The way of one client to a store in its JVM. The client speaks HTTP with the store, as with a cluster. */
 public interface EmbeddedLink extends AutoCloseable {
@@ -25,6 +26,9 @@ public interface EmbeddedLink extends AutoCloseable {
 
         /** Drops local values and all knowledge of shared ones, because a test has reset the store. */
         default void dropLocalValues() {}
+
+        /** Takes a test, which does not block, of whether the store answers. A cold JVM or a debugger then causes no miss in a test. */
+        default void followAvailability(BooleanSupplier answers) {}
 
         @Override
         void close();

@@ -2,11 +2,28 @@ package io.concord.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.store.Stages;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CallContext;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.Outage;
+import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.Values;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,8 +33,102 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the promise of cached methods in simulated time. {@code -Dseeds=10000} runs more histories. */
 class ResultSimulationTest {
     private static final int SEEDS = Integer.getInteger("seeds", 100);
+    private static final Logger OUTAGES = Logger.getLogger(Outage.class.getName());
 
     private final SimulatedCluster cluster = new SimulatedCluster(1);
+
+    @BeforeAll
+    static void silence() {
+        OUTAGES.setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void restore() {
+        OUTAGES.setLevel(null);
+    }
+
+    /** An instance whose requests time out during the first minute. */
+    private final class CutOff extends OutagePolicy {
+        final SimulatedCluster.Link link = cluster.new Link();
+        final ResultState state = new ResultState(link, this, new EvictionRetries());
+        final ResultCall call = new ResultCall(state, this);
+        final List<Long> waits = new ArrayList<>();
+
+        CutOff(OnUnavailable choice) {
+            super("prices", new ResultMode(Values.SHARED, choice), new Outage(CompletableFuture::new));
+            link.brokenUntilMillis = 60_000;
+            link.timeoutMillis = 5_000;
+            link.isSometimesFull = false;
+        }
+
+        @Override
+        public boolean isMiss(Throwable failure) {
+            return isToleratedOutage(failure);
+        }
+
+        @Override
+        public void notStored(Throwable failure) {}
+
+        void callAt(long millis, Supplier<CompletionStage<?>> operation) {
+            cluster.in(millis, () -> operation.get().handle((done, failure) -> waits.add(cluster.millis() - millis)));
+        }
+
+        /** Puts one key and evicts another in a transaction. */
+        CompletionStage<?> publish() {
+            var transaction = CacheTransaction.collecting(null);
+            var inside = new ResultCall(state, new CallContext.Fixed(this, transaction));
+            var sent = new ArrayList<CompletionStage<?>>();
+            transaction.write(false, () -> inside.put(link.slot(1), "page", Set.of()), sent::add);
+            transaction.write(false, () -> inside.evict(link.slot(2)), sent::add);
+            transaction.beforeCommit();
+            return Stages.all(sent, stage -> stage)
+                    .handle((done, failure) -> true)
+                    .thenCompose(done -> transaction.end(CacheTransaction.Outcome.COMMITTED, part -> {}));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MISS", "FAIL"})
+    void each_change_of_a_busy_key_waits_for_one_timeout(OnUnavailable choice) {
+        var instance = new CutOff(choice);
+
+        IntStream.range(0, 500).forEach(i -> instance.callAt(100L * i, instance::publish));
+        cluster.run();
+
+        assertThat(instance.waits).hasSize(500).allMatch(millis -> millis < 5_100);
+        assertThat(instance.state.isSettled()).isTrue();
+    }
+
+    @Test
+    void changes_in_a_known_outage_send_nothing_of_their_own() {
+        var instance = new CutOff(OnUnavailable.MISS);
+        instance.publish();
+
+        for (int i = 0; i < 500; i++) {
+            instance.callAt(6_000 + i, instance::publish);
+            instance.callAt(6_000 + i, () -> instance.call.put(instance.link.slot(1), "page", Set.of()));
+            instance.callAt(6_000 + i, instance.call::clear);
+        }
+        cluster.run();
+
+        assertThat(instance.waits).hasSize(1_500).containsOnly(0L);
+        assertThat(instance.link.requests).isLessThan(100);
+    }
+
+    @Test
+    void reads_and_their_fills_wait_for_half_a_second_but_the_next_eviction_still_waits() {
+        var instance = new CutOff(OnUnavailable.MISS);
+        var slot = instance.link.slot(1);
+        var loads = new SharedLoads(instance.state);
+
+        instance.callAt(0, () -> instance.call.read(slot).thenCompose(missed -> instance.call.fill(slot, "tea", 1)));
+        instance.callAt(100, () -> loads.readOrLoad(instance, slot, () -> CompletableFuture.completedFuture("tea")));
+        instance.callAt(1_000, () -> instance.call.evict(slot));
+        cluster.run();
+
+        assertThat(instance.waits.subList(0, 2)).allMatch(millis -> millis <= 500);
+        assertThat(instance.waits.get(2)).isGreaterThanOrEqualTo(5_000);
+    }
 
     @Test
     void no_call_returns_an_old_value_and_most_calls_do_not_load() {

@@ -89,6 +89,9 @@ final class SimulatedCluster {
         int requests;
         int latencyMillis = 4;
 
+        /** The time until a request fails while the link is broken. */
+        int timeoutMillis;
+
         boolean isSometimesFull = true;
         boolean keepsEntries;
 
@@ -111,7 +114,7 @@ final class SimulatedCluster {
                         Stages.of(() -> CompletableFuture.completedFuture(operation.get()));
                     }
                     in(
-                            random.nextInt(30),
+                            timeoutMillis + random.nextInt(30),
                             () -> answer.completeExceptionally(
                                     new IndeterminateException("the request or its answer is lost", null)));
                     return;

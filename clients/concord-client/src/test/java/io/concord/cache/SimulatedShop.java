@@ -1,11 +1,15 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.OutagePolicy;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
-import io.concord.jcache.api.ResultPolicy;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.Values;
 import io.concord.spi.Failures;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -31,6 +35,9 @@ final class SimulatedShop {
     /** Remembered evictions must arrive within this time after an outage. */
     private static final int CATCH_UP_MILLIS = 400;
 
+    /** An instance notices the end of an outage after this time. */
+    private static final int PROBE_MILLIS = 40;
+
     final List<String> faults = new ArrayList<>();
     int calls;
     int loads;
@@ -52,7 +59,9 @@ final class SimulatedShop {
     SimulatedShop(long seed, Set<Safeguard> safeguards) {
         cluster = new SimulatedCluster(seed);
         random = cluster.random;
-        instances = Stream.generate(() -> new Instance(safeguards)).limit(3).toList();
+        instances = Stream.generate(() -> new Instance(safeguards, new Outage(CompletableFuture::new)))
+                .limit(3)
+                .toList();
     }
 
     SimulatedShop run() {
@@ -76,7 +85,8 @@ final class SimulatedShop {
         return over;
     }
 
-    private final class Instance implements ResultPolicy {
+    private final class Instance extends OutagePolicy {
+        private final Outage outage;
         private final SimulatedCluster.Link link = cluster.new Link();
         private final ResultState state;
         private final ResultCall call;
@@ -85,8 +95,10 @@ final class SimulatedShop {
         private @Nullable CacheTransaction current;
         private OptionalLong oldestData = OptionalLong.empty();
 
-        Instance(Set<Safeguard> safeguards) {
-            state = new ResultState(link, this, new EvictionRetries(), safeguards);
+        Instance(Set<Safeguard> safeguards, Outage outage) {
+            super("prices", new ResultMode(Values.SHARED, OnUnavailable.MISS), outage);
+            this.outage = outage;
+            state = new ResultState(link, this, new EvictionRetries(), WaitLimit.forCluster(), safeguards);
             call = new ResultCall(state, this);
             sharedLoads = new SharedLoads(state);
         }
@@ -131,6 +143,7 @@ final class SimulatedShop {
             int choice = random.nextInt(100);
             if (choice < 2) {
                 link.brokenUntilMillis = Math.max(link.brokenUntilMillis, cluster.millis() + random.nextInt(400));
+                cluster.in(link.brokenUntilMillis - cluster.millis() + PROBE_MILLIS, outage::ended);
             } else if (choice < 8) {
                 cluster.makeRoom(row);
             } else if (choice < 20 && !locked[row]) {
@@ -231,7 +244,7 @@ final class SimulatedShop {
             long beganMillis = cluster.millis();
             ended.whenComplete((done, failure) -> {
                 promised.add(change);
-                promiseToAll(change, link.brokenUntilMillis > beganMillis);
+                promiseToAll(change, link.brokenUntilMillis + PROBE_MILLIS >= beganMillis);
             });
         }
 

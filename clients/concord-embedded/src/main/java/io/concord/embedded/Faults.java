@@ -67,7 +67,7 @@ final class Faults {
         store.links().forEach(link -> link.proxy().setState(stateOf(link.proxy())));
         boolean now = open.stream().allMatch(fault -> fault.proxy != null);
         if (now != available) {
-            store.run(server -> server.setAvailable(now));
+            store.setAvailable(now);
             available = now;
         }
     }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the time of a store to a client that reaches it at the endpoint of another link. */
 final class GuestLink implements EmbeddedLink {
-    private final EmbeddedLink host;
+    private final Store.Link host;
     private final Set<Client> guests;
     private volatile @Nullable Client client;
 
-    GuestLink(EmbeddedLink host, Set<Client> guests) {
+    GuestLink(Store.Link host, Set<Client> guests) {
         this.host = host;
         this.guests = guests;
     }
@@ -35,6 +35,7 @@ final class GuestLink implements EmbeddedLink {
     public void attach(Client attached) {
         client = attached;
         guests.add(attached);
+        attached.followAvailability(host::answers);
     }
 
     @Override

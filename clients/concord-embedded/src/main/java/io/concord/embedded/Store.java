@@ -33,6 +33,7 @@ final class Store {
     /** The cache managers that use the endpoint of a link, with a token of their own. They do not keep the node running. */
     private final Set<EmbeddedLink.Client> guests = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean isAvailable = true;
     private volatile int nodePort;
     private volatile long advancedNanos;
 
@@ -146,6 +147,11 @@ final class Store {
         run(server -> server.advance(time));
     }
 
+    void setAvailable(boolean available) {
+        run(server -> server.setAvailable(available));
+        isAvailable = available;
+    }
+
     synchronized void restart() {
         requireRunning();
         dropConnections();
@@ -214,6 +220,11 @@ final class Store {
             return Store.this;
         }
 
+        /** Returns whether the node runs, and no fault concerns this link. */
+        boolean answers() {
+            return isAvailable && nodePort != 0 && proxy.isOpen();
+        }
+
         TcpProxy proxy() {
             return proxy;
         }
@@ -241,6 +252,7 @@ final class Store {
         @Override
         public void attach(Client attached) {
             client = attached;
+            attached.followAvailability(this::answers);
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.concord.cdi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.enterprise.context.Dependent;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.cache.annotation.CacheKey;
@@ -38,6 +39,30 @@ class LocalValuesTest {
                 two.select(Rules.class).get().evict(key);
                 assertThat(rules.get(key, "new")).isEqualTo("new");
             }
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void stale_values_have_a_maximum_age() {
+        var settings = Map.of(
+                "concord.client.values",
+                "local",
+                "concord.client.on-unavailable",
+                "stale",
+                "concord.client.caches.rules.stale-max-age",
+                "1h",
+                "concord.client.timeout-millis",
+                "100");
+        try (var outage = Applications.STORE.makeUnavailable();
+                var application = Applications.start(settings, Rules.class)) {
+            var rules = application.select(Rules.class).get();
+            rules.evict(7);
+            assertThat(List.of(rules.get(7, "first"), rules.get(7, "second"))).containsOnly("first");
+
+            Applications.STORE.advance(Duration.ofHours(1));
+
+            assertThat(List.of(rules.get(7, "third"), rules.get(7, "fourth"))).containsOnly("third");
         }
     }
 

@@ -12,6 +12,7 @@ import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.cache.configuration.MutableConfiguration;
@@ -116,6 +117,22 @@ class HibernateFailuresIT {
                 session.getTransaction().commit();
             }
         }
+    }
+
+    @Test
+    void reads_do_not_wait_for_the_timeout() throws IOException {
+        var reader = wallets.start(
+                Map.of("concord.client.on-unavailable", "miss", "concord.client.timeout-millis", "60000"));
+        var id = wallets.add(reader);
+        Runnable find = () -> reader.inTransaction(session -> session.find(Wallet.class, id));
+        wallets.networkOf(reader).cut();
+        long since = System.nanoTime();
+
+        Wallets.eventually().until(() -> Wallets.statements(reader, find) > 0);
+        wallets.assertCurrent(id, reader);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - since)).isLessThan(Duration.ofSeconds(30));
+        wallets.networkOf(reader).mend();
     }
 
     @Test

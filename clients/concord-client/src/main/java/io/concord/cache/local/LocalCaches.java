@@ -77,6 +77,11 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         connection.onNewCluster(() -> subscriber.restart(subscriber.state(), true, false));
     }
 
+    /** Returns whether this instance has a valid lease. */
+    public boolean isLeased() {
+        return subscriber.isLeased();
+    }
+
     public Stamps stamps() {
         return stamps;
     }

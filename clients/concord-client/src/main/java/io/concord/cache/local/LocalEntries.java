@@ -14,6 +14,7 @@ import io.concord.cache.store.Scope;
 import io.concord.core.model.Key;
 import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
+import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.transport.StoreConnection;
@@ -29,7 +30,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -52,6 +55,8 @@ public final class LocalEntries implements ResultStore {
     private final Set<Class<?>> ambiguousClasses = ConcurrentHashMap.newKeySet();
     private final CacheSetup setup;
     private final boolean servesStale;
+    private final long staleNanosMax;
+    private volatile BooleanSupplier isOffline = () -> false;
 
     public LocalEntries(ClusterEntries cluster, Subscription subscription, CacheSetup setup, boolean servesStale) {
         this.cluster = cluster;
@@ -63,6 +68,7 @@ public final class LocalEntries implements ResultStore {
         this.keys = cluster.background().wiring().store().keys().ofLocalValues();
         this.setup = setup;
         this.servesStale = servesStale;
+        this.staleNanosMax = nanos(setup.staleMaxAge());
         this.directPuts = new DirectPuts(setup, cache.changed, this::warnOfMutualEvictions);
     }
 
@@ -93,8 +99,27 @@ public final class LocalEntries implements ResultStore {
         return connection.nanoTime();
     }
 
+    @Override
     public boolean isLeased() {
         return cache.isLeased(connection.nanoTime());
+    }
+
+    @Override
+    public boolean hasLostLease() {
+        return cache.cursor.mode != CacheCursor.Mode.UNKNOWN && !isLeased();
+    }
+
+    @Override
+    public boolean appliesAtOnce(Scope scope) {
+        return !(scope instanceof Scope.Tagged)
+                && subscription.isRelayed()
+                && isLeased()
+                && subscription.lastTurn().isDone();
+    }
+
+    @Override
+    public CompletionStage<?> whenEvictionsStarted() {
+        return subscription.lastTurn();
     }
 
     /** Completes with whether a call that begins now may use the values. */
@@ -141,6 +166,25 @@ public final class LocalEntries implements ResultStore {
     public @Nullable Object find(Object storedKey) {
         var entry = cache.find(storedKey, connection.nanoTime());
         return entry == null ? null : entry.value();
+    }
+
+    /** Returns the value for an outage. Drops one that is too old, so that the next load takes its place. */
+    @Nullable Object findStale(Object storedKey) {
+        long now = connection.nanoTime();
+        var entry = cache.find(storedKey, now);
+        if (entry == null) {
+            return null;
+        }
+        if (now - entry.storedNanos() < staleNanosMax || wasConfirmedAfter(now - staleNanosMax)) {
+            return entry.value();
+        }
+        cache.drop(storedKey, entry.value());
+        return null;
+    }
+
+    /** All values were current when the last renewal of the lease began. */
+    private boolean wasConfirmedAfter(long nanos) {
+        return cache.isLeased(nanos + TimeUnit.MILLISECONDS.toNanos(Subscribe.LEASE_MILLIS));
     }
 
     /** Considers the invalidations that are applied. May say yes for an unchanged key. */
@@ -192,7 +236,10 @@ public final class LocalEntries implements ResultStore {
             Object key, Object value, @Nullable Key name, int[] fingerprints, long stamp, long now) {
         long ttl = nanos(setup.timeToLive());
         long idle = nanos(setup.timeToIdle());
-        return new LocalMap.Entry(key, value, name, fingerprints, stamp, now, ttl == idle ? Long.MAX_VALUE : ttl, idle);
+        // A load of an outage also expires after it, because a writer may have stopped with unsent evictions.
+        long limit = servesStale && isOffline.getAsBoolean() ? staleNanosMax : Long.MAX_VALUE;
+        return new LocalMap.Entry(
+                key, value, name, fingerprints, stamp, now, ttl == idle ? limit : Math.min(ttl, limit), idle);
     }
 
     private boolean store(LocalMap.Entry entry, boolean replacing, long now) {
@@ -242,6 +289,18 @@ public final class LocalEntries implements ResultStore {
         }
     }
 
+    /** Only a cache that serves stale values answers before the eviction arrives. */
+    @Override
+    public void forgetUnsent(Scope scope) {
+        if (servesStale()) {
+            subscription.invalidateHere(
+                    scope instanceof Scope.Tagged tagged
+                            ? List.of(new Tag(tagged.tag()).fingerprint())
+                            : namesOf(scope));
+        }
+        forget(scope);
+    }
+
     @Override
     public void dropLocally(Scope scope) {
         if (scope instanceof Scope.One one) {
@@ -286,15 +345,24 @@ public final class LocalEntries implements ResultStore {
         return names;
     }
 
+    private <T> CompletionStage<T> evict(
+            Scope scope, OwnChange.Check check, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
+        return evict(scope, check, stamp -> {}, noticed, throughLog);
+    }
+
     /** See {@link Subscription#evict}. */
     <T> CompletionStage<T> evict(
-            Scope scope, OwnChange.Check check, LongFunction<T> noticed, Supplier<CompletionStage<T>> throughLog) {
+            Scope scope,
+            OwnChange.Check check,
+            LongConsumer onApplied,
+            LongFunction<T> noticed,
+            Supplier<CompletionStage<T>> throughLog) {
         var key = scope instanceof Scope.One one ? one.local() : null;
         if (key != null && !key.isExact() && key.isIdentified()) {
             cache.noteOwnChange(key.name(), key.hash());
         }
         return subscription.evict(
-                new OwnChange(cache, namesOf(scope), check),
+                new OwnChange(cache, namesOf(scope), check, onApplied),
                 noticed,
                 isPrivate() && scope instanceof Scope.One one ? () -> clearInstead(one, noticed) : throughLog);
     }
@@ -368,6 +436,7 @@ public final class LocalEntries implements ResultStore {
 
     /** Lets a recovery from an outage wait for the changes that this state orders. */
     public void deliverFrom(OwnWrites state) {
+        isOffline = state.policy()::isOffline;
         subscription.all.deliverFrom(state, cache);
     }
 
@@ -396,12 +465,14 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public long stamp() {
-        return isLocal() ? Math.min(cache.stamp(), subscription.all.applied()) : cluster.stamp();
+        return isLocal()
+                ? subscription.afterUnsent(Math.min(cache.stamp(), subscription.all.applied()), System::nanoTime)
+                : cluster.stamp();
     }
 
     @Override
     public long stampAt(long nanos) {
-        return cluster.stampAt(nanos);
+        return subscription.afterUnsent(cluster.stampAt(nanos), () -> nanos);
     }
 
     @Override

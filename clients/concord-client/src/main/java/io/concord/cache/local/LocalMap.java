@@ -156,6 +156,10 @@ final class LocalMap {
             return name;
         }
 
+        long storedNanos() {
+            return storedNanos;
+        }
+
         long stamp() {
             return stamp;
         }

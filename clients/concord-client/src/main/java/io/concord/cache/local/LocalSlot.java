@@ -11,6 +11,7 @@ import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.LoadOwner;
 import io.concord.cache.store.ResultStore.ReadResult;
 import io.concord.cache.store.Scope;
+import io.concord.cache.store.Stages;
 import io.concord.cache.store.ValueStore;
 import io.concord.core.model.Tags;
 import io.concord.jcache.api.CallContext;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,7 @@ public record LocalSlot(
 
     /** Any pending change may concern an ambiguous key. */
     private @Nullable Object value() {
-        return named.isExact() || state.isSettled() ? entries.find(named.key()) : null;
+        return named.isExact() || state.isApplied() ? entries.find(named.key()) : null;
     }
 
     @Override
@@ -103,7 +105,7 @@ public record LocalSlot(
 
     @Override
     public @Nullable Object stale() {
-        var value = entries.find(named.key());
+        var value = entries.findStale(named.key());
         if (value != null) {
             entries.cache.staleHits.increment();
         }
@@ -130,8 +132,9 @@ public record LocalSlot(
         if (!replacing) {
             return CompletableFuture.completedFuture(new FillResult(keepLoaded(weighed, stamp), null));
         }
-        var own = digested(weighed);
-        return evict(own, stamp, new VersionStamps()).thenApply(evicted -> new FillResult(keep(own, evicted), null));
+        var own = new PutValue(digested(weighed));
+        return evict(own.value, stamp, new VersionStamps(), own::storeEarly)
+                .thenApply(evicted -> new FillResult(own.store(evicted), null));
     }
 
     /** A put of an equal value has not outdated the load. Only that rare case pays for a digest. */
@@ -161,10 +164,10 @@ public record LocalSlot(
     /** Keeps the value with exactly the stamp of its eviction. A later stamp could hide another instance's change. */
     @Override
     public CompletionStage<?> put(Object value, Set<String> tags) {
-        var own = digested(weighed(value, tags));
+        var own = new PutValue(digested(weighed(value, tags)));
         long changes = entries.changes.get();
-        return evict(own, Held.ANY_TIME, new VersionStamps())
-                .<Object>thenApply(stamp -> keep(own, stamp))
+        return evict(own.value, Held.ANY_TIME, new VersionStamps(), own::storeEarly)
+                .<Object>thenApply(own::store)
                 .exceptionallyCompose(failure -> {
                     var other = replaced();
                     if (other.isEmpty()) {
@@ -182,7 +185,7 @@ public record LocalSlot(
         var own = new VersionStamps();
         return new Held() {
             /** Gets its digest after the commit, because a flush can still change an entity. */
-            private volatile LocalValue sent = weighed;
+            private volatile PutValue sent = new PutValue(weighed);
 
             @Override
             public boolean sparesEqualValues() {
@@ -206,9 +209,18 @@ public record LocalSlot(
 
             @Override
             public CompletionStage<Long> evict(long since) {
-                sent = digested(weighed);
+                return send(since, stamp -> {});
+            }
+
+            @Override
+            public CompletionStage<Long> evictToStore(long since) {
+                return send(since, stamp -> sent.storeEarly(stamp));
+            }
+
+            private CompletionStage<Long> send(long since, LongConsumer onApplied) {
+                sent = new PutValue(digested(weighed));
                 return LocalSlot.this
-                        .evict(sent, since, own)
+                        .evict(sent.value, since, own, onApplied)
                         .exceptionallyCompose(failure -> replacement.get().isEmpty()
                                 ? CompletableFuture.failedFuture(failure)
                                 : remove().thenApply(found -> CHANGED));
@@ -216,9 +228,31 @@ public record LocalSlot(
 
             @Override
             public CompletionStage<?> store(long stamp) {
-                return CompletableFuture.completedFuture(keep(sent, stamp));
+                return CompletableFuture.completedFuture(sent.store(stamp));
             }
         };
+    }
+
+    /** The value of a put. Reads find it as soon as this instance has applied the notice. */
+    private final class PutValue {
+        final LocalValue value;
+        private volatile long storedWith = Held.CHANGED;
+
+        PutValue(LocalValue value) {
+            this.value = value;
+        }
+
+        /** A failure must not stop the notice. It recurs in {@link #store}, which reports it. */
+        void storeEarly(long stamp) {
+            Stages.DONE.thenRun(() -> store(stamp));
+        }
+
+        /** Stores the value once for each stamp. */
+        boolean store(long stamp) {
+            boolean isStored = stamp != Held.CHANGED && (stamp == storedWith || keep(value, stamp));
+            storedWith = isStored ? stamp : Held.CHANGED;
+            return isStored;
+        }
     }
 
     /** The stamps of the version keys that one put has sent. */
@@ -231,9 +265,10 @@ public record LocalSlot(
     }
 
     /** See {@link Held#evict}. */
-    private CompletionStage<Long> evict(LocalValue value, long since, VersionStamps own) {
+    private CompletionStage<Long> evict(LocalValue value, long since, VersionStamps own, LongConsumer onApplied) {
         var check = new OwnChange.Check(entries.fingerprints(named, value.tags()), since, false, value.digest());
-        return entries.evict(scope(), check, stamp -> stamp, () -> evictThroughLog(value.tags(), since, own));
+        return entries.evict(
+                scope(), check, onApplied, stamp -> stamp, () -> evictThroughLog(value.tags(), since, own));
     }
 
     private CompletionStage<Long> evictThroughLog(Tags tags, long since, VersionStamps own) {
@@ -267,7 +302,7 @@ public record LocalSlot(
     }
 
     private boolean keep(LocalValue value, long stamp) {
-        boolean kept = stamp != Held.CHANGED && entries.keep(named, value, stamp, true);
+        boolean kept = entries.keep(named, value, stamp, true);
         if (kept && mayBeLoad) {
             entries.directPuts.stored(named, value.digest(), entries.clock());
         }

@@ -55,13 +55,13 @@ public final class LocalValues implements ValueStore {
         if (!cache.isLeased(now)) {
             return null;
         }
-        boolean settled = writes.isSettled();
+        boolean applied = writes.isApplied();
         var stored = hasPrefix ? entries.cluster.stored(key) : key;
         var entry = cache.find(stored, now);
         if (entry == null) {
-            return settled && ifAbsent != null ? missed(ifAbsent) : null;
+            return applied && ifAbsent != null ? missed(ifAbsent) : null;
         }
-        if (!settled && !isUntouched(entry, stored, now)) {
+        if (!applied && !isUntouched(entry, stored, now)) {
             return null;
         }
         cache.hits.increment();
@@ -77,7 +77,7 @@ public final class LocalValues implements ValueStore {
     /** A change can end between the lookup and the test, so the entry must still be there afterwards. */
     private boolean isUntouched(LocalMap.Entry entry, Object storedKey, long now) {
         return entry.fingerprints()[0] != LocalCache.ANY_KEY
-                && writes.isSettled(entries.name(entry, storedKey))
+                && writes.isApplied(new Scope.One(entries.name(entry, storedKey)))
                 && cache.find(storedKey, now) == entry;
     }
 

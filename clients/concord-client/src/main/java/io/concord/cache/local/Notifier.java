@@ -88,6 +88,7 @@ final class Notifier implements Relay {
             }
         }
         applyHere(changes, keys, ended);
+        changes.forEach(OwnChange::applied);
 
         CompletionStage<Boolean> sent;
         if (!changes.isEmpty() && needsNotice(changes, keys, ended)) {

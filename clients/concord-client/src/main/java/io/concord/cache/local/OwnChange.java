@@ -4,6 +4,7 @@ import io.concord.cache.store.ResultStore.Put;
 import io.concord.core.operation.Invalidated.Slot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /** An eviction that this instance sends as a notice. For a put, it also checks that no other change has come first. */
 final class OwnChange {
@@ -13,6 +14,8 @@ final class OwnChange {
     final List<Integer> names;
 
     final Check check;
+
+    private final LongConsumer onApplied;
 
     /** Completes with false if the eviction must go through the log instead. */
     final CompletableFuture<Boolean> wasRelayed = new CompletableFuture<>();
@@ -33,7 +36,9 @@ final class OwnChange {
         static final Check NONE = new Check(new int[0], Put.ANY_TIME, false, Slot.NO_DIGEST);
     }
 
-    OwnChange(LocalCache cache, List<Integer> names, Check check) {
+    /** @param onApplied gets the {@link #stamp} before the other instances confirm the notice */
+    OwnChange(LocalCache cache, List<Integer> names, Check check, LongConsumer onApplied) {
+        this.onApplied = onApplied;
         this.cache = cache;
         this.names = names;
         this.check = check;
@@ -44,6 +49,11 @@ final class OwnChange {
         stamp = check.since() != Put.ANY_TIME && cache.refuses(check.fingerprints(), check.since(), check.digest())
                 ? Put.CHANGED
                 : tick;
+    }
+
+    /** Call it without a lock, once this instance has applied the whole notice. */
+    void applied() {
+        onApplied.accept(stamp);
     }
 
     long stamp() {

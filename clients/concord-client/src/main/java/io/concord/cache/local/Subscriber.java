@@ -97,6 +97,11 @@ final class Subscriber {
         return shared == null ? Long.MAX_VALUE : shared.stamp;
     }
 
+    boolean isLeased() {
+        var shared = lease;
+        return shared != null && shared.isValid(connection.nanoTime());
+    }
+
     long term() {
         return term;
     }

@@ -10,6 +10,7 @@ import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome.Stamped;
 import io.concord.jcache.api.Outage;
 import io.concord.transport.StoreConnection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,7 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Connects one local cache to the cluster: lets it catch up when it is used, and sends its evictions. Thread-safe. */
 public final class Subscription implements AutoCloseable {
@@ -37,6 +40,10 @@ public final class Subscription implements AutoCloseable {
 
     /** Completes when the last eviction that has waited for a lease has started. */
     private volatile CompletableFuture<?> lastTurn = DONE;
+
+    private volatile @Nullable Unsent lastUnsent;
+
+    private record Unsent(long tick, long nanos) {}
 
     private record Sent(Object batch, CompletionStage<Long> answer) {}
 
@@ -149,6 +156,37 @@ public final class Subscription implements AutoCloseable {
         return connection.atomicStep() != null
                 ? throughLog.get()
                 : inTurn(() -> isRelayed() ? asNotice.get() : throughLog.get());
+    }
+
+    CompletableFuture<?> lastTurn() {
+        return lastTurn;
+    }
+
+    /** Applies an eviction in this instance alone, so that it refuses the loads under way. No names stand for all keys. */
+    void invalidateHere(List<Integer> names) {
+        var keys = new NoticeKeys();
+        keys.add(cache, names);
+        all.subscriber.step(now -> {
+            long tick = all.subscriber.reader.tick();
+            keys.invalidate(tick);
+            lastUnsent = new Unsent(tick, System.nanoTime());
+        });
+    }
+
+    /**
+     * Raises the stamp of a load that follows {@link #invalidateHere}, because no answer does that during an outage. Later answers
+     * invalidate such a value as they do a put, see {@link CacheCursor#ownTick}.
+     *
+     * @param dataNanos the age of the load's data as a {@link System#nanoTime}
+     */
+    long afterUnsent(long stamp, LongSupplier dataNanos) {
+        var last = lastUnsent;
+        return last != null
+                        && last.tick() > stamp
+                        && dataNanos.getAsLong() - last.nanos() > 0
+                        && !cache.isLeased(connection.nanoTime())
+                ? last.tick()
+                : stamp;
     }
 
     /** Starts the evictions in the order of their calls. Otherwise a put could undo the eviction that follows it. */

@@ -59,6 +59,7 @@ public final class ClusterEntries implements ResultStore {
     }
 
     /** Returns whether a loader or writer must see the calls. */
+    @Override
     public boolean hasLoaderOrWriter() {
         return readsThrough() || wiring.writer().isConfigured();
     }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param sharesValues whether hits of the near cache return the same mutable object
  * @param localEntriesMax the limit of local values in this instance; positive
  * @param isPrivate whether local keys and values must not leave this instance
+ * @param staleMaxAge how long {@code on-unavailable=stale} uses a value after it was last known to be current
  */
 public record CacheSetup(
         ExpiryPolicy expiry,
@@ -24,7 +25,8 @@ public record CacheSetup(
         NearSettings.Mode nearCache,
         boolean sharesValues,
         int localEntriesMax,
-        boolean isPrivate) {
+        boolean isPrivate,
+        Optional<Duration> staleMaxAge) {
     /** Returns whether the policy is the one of a configuration that sets none. */
     public static boolean isUnset(ExpiryPolicy policy) {
         return policy.getClass() == EternalExpiryPolicy.class;

@@ -48,6 +48,7 @@ public final class SetupResolver {
     private boolean expiresByClient;
     private volatile Optional<Values> valuesOfFramework = Optional.empty();
     private volatile Optional<OnUnavailable> onUnavailableOfFramework = Optional.empty();
+    private volatile Optional<Duration> staleMaxAgeOfFramework = Optional.empty();
     private volatile boolean usedDirectly;
 
     public SetupResolver(String name, CacheOptions client, NearSettings near) {
@@ -102,6 +103,10 @@ public final class SetupResolver {
         onUnavailableOfFramework = onUnavailable;
     }
 
+    public void addStaleMaxAge(Duration age) {
+        staleMaxAgeOfFramework = Optional.of(age);
+    }
+
     public synchronized CacheSetup current() {
         var own = new Eviction(ofCache(client.evictable()), ofCache(client.maxEntries()), ofCache(client.maxBytes()));
         var other = isIrreplaceable() ? Eviction.UNSET : ofFramework;
@@ -120,7 +125,8 @@ public final class SetupResolver {
                 ofCache(near.modes()).orElse(near.mode()),
                 ofCache(near.sharing()).orElse(false),
                 (int) Math.min(localMax, Integer.MAX_VALUE),
-                isPrivate());
+                isPrivate(),
+                chosen(client.staleMaxAge(), staleMaxAgeOfFramework, Duration::parse));
     }
 
     /** The keys of Hibernate's timestamps are the names of tables, and earlier clients must read them. */
@@ -262,6 +268,10 @@ public final class SetupResolver {
                 mode.onUnavailable(),
                 mode.isLocal() ? OnUnavailable.MISS : OnUnavailable.FAIL,
                 client.onUnavailable())));
+        if (isLocal && modes.stream().anyMatch(mode -> mode.onUnavailable() == OnUnavailable.STALE)) {
+            setup.staleMaxAge()
+                    .ifPresent(age -> all.add(described("stale-max-age", Durations.compact(age), false, false)));
+        }
         return all;
     }
 

@@ -19,6 +19,12 @@ public interface OwnWrites {
         return isSettled() || isSettled(new Scope.One(name));
     }
 
+    /** Like {@link #isSettled()}, but ignores the changes that have acted here and wait only for other instances. */
+    boolean isApplied();
+
+    /** Like {@link #isApplied()}, for one entry. */
+    boolean isApplied(Scope scope);
+
     /** Completes when the writes under way have ended, and the failed ones were resent as evictions. */
     CompletionStage<?> flush();
 }

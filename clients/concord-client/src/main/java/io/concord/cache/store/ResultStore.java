@@ -67,6 +67,35 @@ public interface ResultStore extends Relay.Store {
         return false;
     }
 
+    /** Returns whether the values are local, and may answer now. */
+    default boolean isLeased() {
+        return false;
+    }
+
+    /** Returns whether the values are local, and lack a lease although the cluster has answered before. */
+    default boolean hasLostLease() {
+        return false;
+    }
+
+    /** Returns whether a change that begins now acts in this instance before the cluster answers. */
+    default boolean appliesAtOnce(Scope scope) {
+        return false;
+    }
+
+    /** Completes when the evictions that wait for a lease now have started or failed. */
+    default CompletionStage<?> whenEvictionsStarted() {
+        return Stages.DONE;
+    }
+
+    default boolean hasLoaderOrWriter() {
+        return false;
+    }
+
+    /** Like {@link #forget}, for a change that the cluster gets later. */
+    default void forgetUnsent(Scope scope) {
+        forget(scope);
+    }
+
     /** Drops the local values that have exactly this name, or all. No other instance learns of it. */
     default void dropLocally(Scope scope) {}
 
@@ -200,6 +229,11 @@ public interface ResultStore extends Relay.Store {
 
         /** Evicts the key everywhere. Completes with the stamp of that eviction, or {@link #CHANGED} if it was not the first since. */
         CompletionStage<Long> evict(long since);
+
+        /** Like {@link #evict}, for a put that is certain to {@link #store}. A local value need not wait for the other instances. */
+        default CompletionStage<Long> evictToStore(long since) {
+            return evict(since);
+        }
 
         /** Stores the value, unless the key has changed after the stamp of {@link #evict}. */
         CompletionStage<?> store(long stamp);

@@ -1,5 +1,6 @@
 package io.concord.jcache.api;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,6 +162,9 @@ public interface ConcordCache<K, V> extends Cache<K, V> {
 
     /** Passes a framework's settings to other adapters, such as Hibernate's. They replace empty arguments of {@link #resultMode}. */
     default void resultModeByDefault(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {}
+
+    /** Passes a framework's limit for {@link OnUnavailable#STALE} to later {@link #results}. The client's setting for this cache overrides it. */
+    default void staleMaxAgeByDefault(Duration age) {}
 
     /** Returns a new view of this cache for cached methods. An adapter keeps one view for each cache. */
     default CachedResults results(ResultPolicy policy) {

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * Tracks whether the cluster is unavailable to the caches of one manager. A refused token counts, too. An outage lasts from the first operation that fails for
- * this reason until the cluster answers a probe, and is logged once. For adapters of frameworks; thread-safe.
+ * this reason until the cluster answers a probe or grants a lease, and is logged once. For adapters of frameworks; thread-safe.
  */
 public final class Outage {
     private static final System.Logger LOG = System.getLogger(Outage.class.getName());
@@ -77,7 +77,7 @@ public final class Outage {
     private void probe(Executor after) {
         CompletableFuture.supplyAsync(probe, after)
                 .thenAccept(answer -> answer.whenComplete((done, failure) -> {
-                    if (failure != null && isTemporary(failure)) {
+                    if (failure != null && isTemporary(failure) && isPresent()) {
                         probe(isUnavailable(failure) ? SOON : LATER);
                     } else {
                         ended();

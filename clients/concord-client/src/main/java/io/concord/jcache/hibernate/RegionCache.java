@@ -164,7 +164,7 @@ final class RegionCache {
     /** A read of the entry would wait for its fill. */
     private @Nullable Object queued(Object key) {
         long since = System.nanoTime();
-        var value = fills.find(key);
+        var value = fills.find(key, parts.state().outage);
         if (value == null && !fills.isQueued(key)) {
             return results.get(key);
         }
@@ -218,8 +218,10 @@ final class RegionCache {
     ChangeMarks.@Nullable Snapshot marksFor(int fingerprint, TransactionStart start) {
         var local = local();
         try {
-            if (local != null && !local.isLeased()) {
-                local.whenRouted().toCompletableFuture().join();
+            if (local != null
+                    && !local.isLeased()
+                    && limited(local.whenRouted().thenApply(routed -> true)).join() == null) {
+                return null;
             }
             return local != null && local.relay() != null
                     ? ChangeMarks.Snapshot.none(start)
@@ -231,7 +233,8 @@ final class RegionCache {
         }
     }
 
-    private ChangeMarks.Snapshot loggedMarksFor(@Nullable LocalEntries local, int fingerprint, TransactionStart start) {
+    private ChangeMarks.@Nullable Snapshot loggedMarksFor(
+            @Nullable LocalEntries local, int fingerprint, TransactionStart start) {
         var known = marks.latest();
         if (local != null
                 && known != null
@@ -244,7 +247,17 @@ final class RegionCache {
         if (local != null && !snapshot.isDone()) {
             local.whenValid();
         }
-        return snapshot.join();
+        return limited(snapshot).join();
+    }
+
+    /** Limits the wait for a step of a read. Completes with null at the limit. */
+    <T> CompletableFuture<@Nullable T> limited(CompletionStage<T> step) {
+        CompletionStage<Optional<T>> answered = step.thenApply(Optional::of);
+        return parts.state()
+                .outage
+                .limit(answered, Optional.empty())
+                .toCompletableFuture()
+                .<@Nullable T>thenApply(result -> result.orElse(null));
     }
 
     /** Stores a value that no mark concerns, unless its key has changed since the stamp. */

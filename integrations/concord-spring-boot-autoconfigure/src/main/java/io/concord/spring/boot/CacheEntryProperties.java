@@ -40,6 +40,7 @@ import org.springframework.util.unit.DataSize;
  * @param verify Share of the hits, from 0 (default) to 1, for which the method runs as well. Wrong values are logged and evicted. The
  *     method must have no side effects.
  * @param followDatabase Whether a change of a table evicts the results that were read from it. Needs concord-jdbc and local values.
+ * @param staleMaxAge How long 'on-unavailable=stale' uses a value after it was last known to be current. By default, there is no limit.
  */
 public record CacheEntryProperties(
         @Nullable Duration timeToLive,
@@ -58,9 +59,50 @@ public record CacheEntryProperties(
         @Nullable Values values,
         @Nullable String contents,
         @Nullable Double verify,
-        @Nullable Boolean followDatabase) {
+        @Nullable Boolean followDatabase,
+        @Nullable Duration staleMaxAge) {
     @ConstructorBinding
     public CacheEntryProperties {}
+
+    /** Creates settings that take {@code staleMaxAge} from the defaults. */
+    public CacheEntryProperties(
+            @Nullable Duration timeToLive,
+            @Nullable String keyPrefix,
+            @Nullable Set<String> tags,
+            @Nullable Fallback onIncompatibleValue,
+            @Nullable Fallback onUnavailable,
+            @Nullable Boolean allowNullValues,
+            @Nullable Boolean awaitWrites,
+            @Nullable Boolean evictable,
+            @Nullable Long maxEntries,
+            @Nullable DataSize maxSize,
+            @Nullable String nearCache,
+            @Nullable Boolean shareValues,
+            @Nullable Duration timeToIdle,
+            @Nullable Values values,
+            @Nullable String contents,
+            @Nullable Double verify,
+            @Nullable Boolean followDatabase) {
+        this(
+                timeToLive,
+                keyPrefix,
+                tags,
+                onIncompatibleValue,
+                onUnavailable,
+                allowNullValues,
+                awaitWrites,
+                evictable,
+                maxEntries,
+                maxSize,
+                nearCache,
+                shareValues,
+                timeToIdle,
+                values,
+                contents,
+                verify,
+                followDatabase,
+                null);
+    }
 
     /** Creates settings that take {@code contents}, {@code verify} and {@code followDatabase} from the defaults. */
     public CacheEntryProperties(
@@ -200,6 +242,7 @@ public record CacheEntryProperties(
         settings = changed(settings, property + ".max-entries", maxEntries, CacheSettings::withMaxEntries);
         settings = changed(settings, property + ".max-size", maxSize, CacheSettings::withMaxSize);
         settings = changed(settings, property + ".verify", verify, CacheSettings::withVerify);
+        settings = changed(settings, property + ".stale-max-age", staleMaxAge, CacheSettings::withStaleMaxAge);
         return new CacheSettings(
                 settings.timeToLive(),
                 settings.keyPrefix(),
@@ -213,7 +256,8 @@ public record CacheEntryProperties(
                 settings.values(),
                 settings.onUnavailableSet(),
                 settings.verify(),
-                Objects.requireNonNullElse(followDatabase, settings.followDatabase()));
+                Objects.requireNonNullElse(followDatabase, settings.followDatabase()),
+                settings.staleMaxAge());
     }
 
     /** Changes one setting. If the value is refused, the exception names its property. */

@@ -65,6 +65,16 @@ class CachePropertiesTest {
     }
 
     @Test
+    void the_maximum_age_of_stale_values_of_a_cache_overrides_the_default() {
+        Applications.withCaching()
+                .withPropertyValues("concord.cache.defaults.stale-max-age=5s", BOOKS + "stale-max-age=1m")
+                .run(context -> {
+                    assertThat(settings(context, "books").staleMaxAge()).contains(Duration.ofMinutes(1));
+                    assertThat(settings(context, "users").staleMaxAge()).contains(Duration.ofSeconds(5));
+                });
+    }
+
+    @Test
     void the_key_prefix_of_a_cache_overrides_the_default() {
         Applications.withCaching()
                 .withPropertyValues("concord.cache.defaults.key-prefix=shop", BOOKS + "key-prefix=library")
