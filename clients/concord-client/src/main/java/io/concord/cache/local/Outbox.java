@@ -35,11 +35,12 @@ final class Outbox {
 
     /**
      * Notices share the next request while the last one is under way, but wait only this long for each request under way. So the
-     * two seconds of a dead subscriber need 28 requests, and delay a notice by 140 ms at most.
+     * two seconds of a dead subscriber need 30 requests, and delay a notice by 140 ms at most.
      */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private static final int NOTICES_MAX = 1_000;
+    private static final int UNGATHERED_MAX = 2;
+private static final int NOTICES_MAX = 1_000;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final long END_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -58,9 +59,11 @@ final class Outbox {
         @Nullable Request last;
 
         long lastNanos;
+/** Whether the last answer took longer than notices gather. Gathering would then only make them miss a round. */
+boolean isSlow;
 
         boolean isFree(long nowNanos) {
-            return last == null || nowNanos - lastNanos >= GATHER_NANOS * underWay.size();
+            return last == null || nowNanos - lastNanos >= GATHER_NANOS * (underWay.size() - (isSlow ? UNGATHERED_MAX : 0));
         }
     }
 
@@ -260,7 +263,7 @@ final class Outbox {
         synchronized (this) {
             var lane = request.lane();
             lane.underWay.removeIf(other -> other == request);
-            lane.last = lane.last == request ? null : lane.last;
+            if (lane.last == request) { lane.last = null; lane.isSlow = subscriber.connection.nanoTime() - lane.lastNanos > GATHER_NANOS; }
             if (!isConfirmed && !request.ends().isEmpty()) {
                 end(request.ends(), END_RETRY_NANOS);
             }

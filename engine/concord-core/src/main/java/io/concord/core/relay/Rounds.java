@@ -19,19 +19,19 @@ final class Rounds {
     /** Bounds the delay by a subscriber that has just died. Later rounds find no poll of it. */
     private static final long ROUND_MILLIS_MAX = 100;
 
-    private static final long LINGER_MILLIS_MAX = 25;
-    /** Keeps the lingering shorter than the round that it can save. */
-    private static final int READERS_PER_LINGER_MILLI = 10;
+    private static final long LINGER_MILLIS_MAX = 50;
 
     private final Set<Reader> unconfirmed = new HashSet<>();
     private List<Reader> next = new ArrayList<>();
     private long firstNoticeMillis;
-    private long endMillis;
+    private long beganMillis;
+private long endMillis;
     private int writers;
     private int expectedWriters;
 
     Rounds(long nowMillis) {
-        this.endMillis = nowMillis;
+        this.beganMillis = nowMillis;
+this.endMillis = nowMillis;
     }
 
     void add(Reader reader, long nowMillis) {
@@ -59,7 +59,8 @@ final class Rounds {
         if (!unconfirmed.isEmpty() || writers >= Math.max(1, expectedWriters)) {
             return endMillis;
         }
-        long lingerMillis = Math.min(LINGER_MILLIS_MAX, 1 + next.size() / READERS_PER_LINGER_MILLI);
+        // Lingering may cost as much time as the round that it can save.
+long lingerMillis = Math.min(LINGER_MILLIS_MAX, 1 + endMillis - beganMillis);
         return (writers == 0 ? Math.max(endMillis, firstNoticeMillis) : endMillis) + lingerMillis;
     }
 
@@ -67,7 +68,8 @@ final class Rounds {
     List<Reader> begin(long nowMillis) {
         var readers = next;
         next = new ArrayList<>(readers.size());
-        expectedWriters = writers;
+        beganMillis = nowMillis;
+expectedWriters = writers;
         writers = 0;
         unconfirmed.clear();
         for (var reader : readers) {

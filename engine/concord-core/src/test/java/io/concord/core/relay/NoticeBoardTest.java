@@ -224,7 +224,8 @@ class NoticeBoardTest {
         assertThat(board.takeEnded(now)).hasSize(fleet.size());
 
         writer.post(EVICTION);
-        for (var client : fleet) {
+        now += 5;
+for (var client : fleet) {
             client.seen = new Position(client.seen.stamp(), 1, client.seen.number() + 1);
             board.heard(client.listen(), Samples.ALICE, now);
             client.poll();
