@@ -6756,6 +6756,7 @@ components:
       properties:
         known: { type: boolean, description: "If false, the next report should have all caches" }
         pauseMillis: { type: integer, format: int64, description: The shortest pause before a report that only looks for further questions }
+        standingConnection: { type: boolean, description: This member also takes reports on a standing connection }
         lacking:
           description: The permissions that the caller lacks in the reported caches
           type: array

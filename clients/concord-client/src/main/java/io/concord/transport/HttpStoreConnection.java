@@ -157,7 +157,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     }
 
     public ReportChannel reports() {
-        return new ReportChannel(dispatcher, tokens, http, environment);
+        return new ReportChannel(dispatcher, tokens, http, standing.isPresent() ? standing.get() : http, environment);
     }
 
     @Override

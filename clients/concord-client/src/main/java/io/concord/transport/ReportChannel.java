@@ -1,6 +1,7 @@
 package io.concord.transport;
 
 import io.concord.core.protocol.Routes;
+import io.concord.core.protocol.client.Json;
 import io.concord.transport.runtime.TransportEnvironment;
 import io.concord.transport.token.TokenSource;
 import java.util.Objects;
@@ -9,36 +10,53 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the reports of a cache manager. Each gets one attempt, and its failure affects no other request. For one report at a time. */
+/**
+ * Sends the reports of a cache manager. Each gets one attempt, and its failure pauses no endpoint. A report uses an open standing
+ * connection if the member has offered that, because HTTP costs the member several times as much. For one report at a time.
+ */
 public final class ReportChannel {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final Dispatcher dispatcher;
     private final TokenSource tokens;
-    private final Exchange exchange;
+    private final Exchange http;
+    private final Sender standing;
     private final TransportEnvironment environment;
     private volatile @Nullable Endpoint detour;
 
-    ReportChannel(Dispatcher dispatcher, TokenSource tokens, Exchange exchange, TransportEnvironment environment) {
+    /** The endpoint that has offered its standing connection in the last response. Behind a proxy, that can lead to an older member. */
+    private volatile @Nullable Endpoint offering;
+
+    ReportChannel(
+            Dispatcher dispatcher,
+            TokenSource tokens,
+            Exchange http,
+            Sender standing,
+            TransportEnvironment environment) {
         this.dispatcher = dispatcher;
         this.tokens = tokens;
-        this.exchange = exchange;
+        this.http = http;
+        this.standing = standing;
         this.environment = environment;
     }
 
     /** Returns whether a node has accepted the client and named its cluster. Nodes that are too old for reports never do. */
     public boolean isReady() {
-        return !exchange.cluster().current().equals(Generation.FIRST);
+        return !http.cluster().current().equals(Generation.FIRST);
     }
 
     /** Completes on a thread that may block, with the JSON of the response; empty after any failure. */
     public CompletableFuture<Optional<String>> send(String json) {
         var endpoint = Objects.requireNonNullElseGet(detour, dispatcher::current);
-        var request = Request.post(Routes.CACHE_REPORTS).json(json);
+        // A single request needs an id, but the members recognise a resent report by its number.
+        var request = Request.post(Routes.CACHE_REPORTS).json(json).named("report");
+        Sender sender = endpoint.equals(offering) && standing.hasConnection(endpoint.uri()) ? standing : http;
+        offering = null;
         return tokens.current()
-                .thenCompose(token -> exchange.send(endpoint.uri(), token, request, TIMEOUT_NANOS, 0)
+                .thenCompose(token -> sender.send(endpoint.uri(), token, request, TIMEOUT_NANOS, 0)
                         .thenApply(answer -> {
                             if (answer instanceof Answer.Responded responded) {
+                                noteOffer(endpoint, responded.json());
                                 return Optional.of(responded.json());
                             }
                             if (answer.refusesToken()) {
@@ -51,6 +69,15 @@ public final class ReportChannel {
                         (response, failure) -> failure == null ? response : Optional.<String>empty(),
                         environment.callbacks())
                 .toCompletableFuture();
+    }
+
+    private void noteOffer(Endpoint endpoint, String response) {
+        if (Json.parse(response).find("standingConnection").filter(Json::isTrue).isPresent()) {
+            offering = endpoint;
+            if (standing.hasConnection(dispatcher.current().uri())) {
+                detour = null;
+            }
+        }
     }
 
     /** Runs a task on a thread that may block, unless the connection is closed first. */

@@ -98,6 +98,21 @@ class StandingExchangeTest {
     }
 
     @Test
+    void a_report_uses_the_connection_only_after_the_member_has_offered_it() throws IOException {
+        var server = opened(SocketServer.start(store));
+        var reports = connected(server, settings(server)).reports();
+        var offer = "{\"standingConnection\":true}";
+
+        assertThat(reports.send("{}").join()).hasValue("{}");
+        assertThat(reports.send(offer).join()).hasValue(offer);
+        server.plan(SocketServer.Plan.REFUSE_LOCK);
+        assertThat(reports.send(offer).join()).isEmpty();
+        assertThat(reports.send(offer).join()).hasValue(offer);
+        assertThat(reports.send(offer).join().orElseThrow()).contains("way");
+        assertThat(server.handshakes()).isOne();
+    }
+
+    @Test
     void single_requests_alone_open_a_connection() throws IOException {
         var server = opened(SocketServer.start(store));
         var client = opened(HttpStoreConnection.open(settings(server), Exceptions::of));

@@ -16,6 +16,7 @@ import io.concord.core.model.Tag;
 import io.concord.core.model.Tags;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.client.CacheCounts.Count;
+import io.concord.jcache.api.DropReason;
 import io.concord.jcache.codec.LocalKeys;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
@@ -178,7 +179,7 @@ public final class LocalEntries implements ResultStore {
         if (now - entry.storedNanos() < staleNanosMax || wasConfirmedAfter(now - staleNanosMax)) {
             return entry.value();
         }
-        cache.drop(storedKey, entry.value());
+        cache.drop(storedKey, entry.value(), DropReason.EXPIRED);
         return null;
     }
 
@@ -307,9 +308,9 @@ public final class LocalEntries implements ResultStore {
             if (subscription.isRelayed() && isLeased()) {
                 subscription.all.notifier.invalidateHere(cache, one.name().fingerprint());
             }
-            cache.drop(one.name().fingerprint());
+            cache.drop(one.name().fingerprint(), DropReason.ROLLBACK);
         } else {
-            cache.dropAll();
+            cache.dropAll(DropReason.ROLLBACK);
         }
     }
 

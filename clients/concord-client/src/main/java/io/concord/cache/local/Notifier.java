@@ -3,6 +3,7 @@ package io.concord.cache.local;
 import io.concord.cache.local.CacheCursor.Mode;
 import io.concord.cache.store.Relay;
 import io.concord.core.operation.Notice;
+import io.concord.jcache.api.DropReason;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,7 @@ final class Notifier implements Relay {
     void invalidateHere(LocalCache cache, int name) {
         subscriber.step(now -> {
             cache.cursor.ownTick = subscriber.reader.tick();
-            cache.invalidate(name, cache.cursor.ownTick);
+            cache.invalidate(name, cache.cursor.ownTick, DropReason.ROLLBACK);
             subscriber.state().advance(cache);
         });
     }

@@ -7,6 +7,7 @@ import io.concord.core.protocol.batch.SingleRequest;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.Admission;
 import io.concord.server.http.audit.CallReport;
+import io.concord.server.http.caches.ReportResource;
 import io.concord.server.http.callers.Callers;
 import io.concord.server.http.entries.TransactionResource;
 import io.concord.server.http.problems.FailureMapper;
@@ -139,8 +140,10 @@ public class ConnectionCalls {
         private CompletionStage<ConnectionAnswer> call(
                 ResourceMethods.Match match, Admission.Admitted admitted, Deadline deadline) {
             var asked = new FrameRequest(request, single.orElseThrow(), admitted.caller(), admitted.identity());
-            // The resource for transactions checks this, too, but would block until the cluster confirms a refusal.
-            var response = match.method().getDeclaringClass() == TransactionResource.class
+            asked.setRemoteAddr(peer.line().address());
+            // These resources check this, too, but would block until the cluster confirms a refusal.
+            var resource = match.method().getDeclaringClass();
+            var response = resource == TransactionResource.class || resource == ReportResource.class
                     ? store.anythingAllowed(admitted.caller(), deadline).thenCompose(allowed -> match.call(asked))
                     : match.call(asked);
             return response.thenApply(this::answered);

@@ -32,6 +32,7 @@ final class FrameRequest extends HttpServletRequestWrapper {
     private final ConnectionRequest message;
     private final SingleRequest single;
     private final Map<String, Object> attributes = new HashMap<>();
+    private String address = "";
 
     /** @param identity whose rate limits apply */
     FrameRequest(ConnectionRequest message, SingleRequest single, Caller caller, Object identity) {
@@ -79,6 +80,15 @@ final class FrameRequest extends HttpServletRequestWrapper {
     @Override
     public long getContentLengthLong() {
         return single.body().remaining();
+    }
+
+    void setRemoteAddr(String ofPeer) {
+        address = ofPeer;
+    }
+
+    @Override
+    public String getRemoteAddr() {
+        return address;
     }
 
     InputStream body() {

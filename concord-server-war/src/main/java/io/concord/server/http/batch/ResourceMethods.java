@@ -4,6 +4,7 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.SingleRequest;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.http.admission.RequestHead;
+import io.concord.server.http.caches.ReportResource;
 import io.concord.server.http.entries.StoreResource;
 import io.concord.server.http.entries.TransactionResource;
 import io.concord.server.http.locks.LockResource;
@@ -40,7 +41,7 @@ final class ResourceMethods {
 
     /** @param name the parameter in the path; empty if the path has none */
     record Match(Supplier<StoreResource> resources, Method method, String name) {
-        // Justification: each method of these resources returns a stage of a response.
+        // Justification: each method of these resources returns a response or a stage of one.
         @SuppressWarnings("unchecked")
         CompletionStage<Response> call(FrameRequest request) {
             var resource = resources.get();
@@ -49,7 +50,10 @@ final class ResourceMethods {
                     .map(type -> type == InputStream.class ? request.body() : name)
                     .toArray();
             try {
-                return (CompletionStage<Response>) method.invoke(resource, arguments);
+                var result = method.invoke(resource, arguments);
+                return result instanceof Response response
+                        ? CompletableFuture.completedFuture(response)
+                        : (CompletionStage<Response>) result;
             } catch (ReflectiveOperationException e) {
                 return CompletableFuture.failedFuture(e instanceof InvocationTargetException ? e.getCause() : e);
             }
@@ -60,6 +64,7 @@ final class ResourceMethods {
         add(() -> new LockResource(store, locks, config));
         add(() -> new SemaphoreResource(store, locks, config));
         add(() -> new TransactionResource(store, config));
+        add(() -> new ReportResource(store, config));
     }
 
     private void add(Supplier<StoreResource> resources) {

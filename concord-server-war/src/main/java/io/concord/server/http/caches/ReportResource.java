@@ -64,6 +64,7 @@ public class ReportResource extends StoreResource {
         }
         return EntryResponses.json(JSON.createObjectBuilder()
                         .add("known", known)
+                        .add("standingConnection", true)
                         .add("pauseMillis", reports.hurriedPauseMillis())
                         .add("questions", questions)
                         .add("lacking", lacking(view, whole))
