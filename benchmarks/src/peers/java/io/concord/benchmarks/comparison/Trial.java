@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** One workload on one product, with the results of its turns. Each caller waits for an answer before its next call. */
@@ -26,14 +27,25 @@ abstract class Trial {
 
     void turn(Turns turns) throws InterruptedException, ExecutionException {
         long before = calls();
-        long begin = System.nanoTime();
-        long end = begin + turns.length().toNanos();
-        turns.inParallel(callers, caller -> repeat(caller, end));
-        rates.add((calls() - before) * 1e9 / (System.nanoTime() - begin));
+        long nanos = callForOneTurn(turns);
+        rates.add((calls() - before) * 1e9 / nanos);
     }
 
-    private void repeat(int caller, long endNanos) {
-        while (System.nanoTime() - endNanos < 0) {
+    /** Returns the nanoseconds that count for the rate. */
+    long callForOneTurn(Turns turns) throws InterruptedException, ExecutionException {
+        return callWhile(turns, turns.length().toNanos(), () -> true);
+    }
+
+    /** Runs the callers, which ask before each call whether they may make it. Returns the elapsed nanoseconds. */
+    final long callWhile(Turns turns, long nanosMax, BooleanSupplier mayCall)
+            throws InterruptedException, ExecutionException {
+        long begin = System.nanoTime();
+        turns.inParallel(callers, caller -> repeat(caller, begin + nanosMax, mayCall));
+        return System.nanoTime() - begin;
+    }
+
+    private void repeat(int caller, long endNanos, BooleanSupplier mayCall) {
+        while (System.nanoTime() - endNanos < 0 && mayCall.getAsBoolean()) {
             try {
                 call(caller);
                 calls.increment();
