@@ -3,6 +3,7 @@ package io.concord.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.core.format.FormatVersions;
 import io.concord.embedded.EmbeddedConcord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +26,9 @@ class EmbeddedUpgradeIT {
 
             var finished = Shell.of(host, TokenGroup.ADMIN).concord("upgrade", "finish");
 
-            assertThat(finished.out()).as(finished.err()).isEqualTo("the cluster uses formats up to level 5\n");
+            assertThat(finished.out())
+                    .as(finished.err())
+                    .isEqualTo("the cluster uses formats up to level " + FormatVersions.CURRENT.newestLevel() + "\n");
             admin.put("config/limit", "2");
         }
 

@@ -225,11 +225,26 @@ class UpgradeIT {
         try (var database = new Postgres();
                 var rows = new VersionClients(Host.of(cluster), RowsApplication.class, "upgrade-direct-calls")) {
             database.execute(RowsApplication.SCHEMA);
+            var released = ServerRelease.lastClientClassPath();
+            rows.start(2, database.url(), "2", RowsApplication.LOCAL);
+            rows.startWith(released, 3, database.url(), "3", RowsApplication.LOCAL);
             upgradeBesideLocalCaches(ServerRelease.LAST, rows, database);
+            awaitLocalHitsAndWrites(rows);
+
             // This also succeeds if both releases have the same format level.
-            done("upgrade", "finish");
+            assertThat(done("upgrade", "finish")).isEqualTo("the cluster uses formats up to level " + LEVEL + "\n");
             awaitLocalHitsAndWrites(rows);
             rows.awaitUntil("evictions without commits", () -> evictsWithoutCommits(rows));
+
+            // The writers of both releases must wait for the readers of both, also under a new leader.
+            done("leader", "move");
+            for (int reader : List.of(2, 3)) {
+                awaitLocalHitsAndWrites(rows);
+                cutOffDuringWrites(rows, reader);
+            }
+            rows.startWith(released, 3, database.url(), "3", RowsApplication.LOCAL);
+            awaitLocalHitsAndWrites(rows);
+
             rows.finish();
 
             assertThat(rows.history().staleReads()).isEmpty();
@@ -274,9 +289,7 @@ class UpgradeIT {
     }
 
     private static void awaitLocalHitsAndWrites(VersionClients rows) throws IOException {
-        long ofNew = rows.hits(0);
-        long ofOld = rows.hits(1);
-        rows.awaitUntil("local hits", () -> rows.hits(0) > ofNew + 100 && rows.hits(1) > ofOld + 100);
+        rows.awaitHitsOfAll(100);
         rows.awaitWrites(RowsApplication.KEYS, 3);
     }
 
@@ -291,9 +304,13 @@ class UpgradeIT {
         rows.start(2, database.url(), "2", RowsApplication.LOCAL);
         rows.awaitUntil("local hits", () -> rows.hits(0) > 1_000 && rows.hits(2) > 1_000);
         rows.awaitWrites(RowsApplication.KEYS, 15);
-        rows.process(2).cutOff();
+        cutOffDuringWrites(rows, 2);
+    }
+
+    private static void cutOffDuringWrites(VersionClients rows, int reader) throws IOException {
+        rows.process(reader).cutOff();
         rows.awaitWrites(RowsApplication.KEYS, 3);
-        rows.process(2).reconnect();
+        rows.process(reader).reconnect();
     }
 
     /**

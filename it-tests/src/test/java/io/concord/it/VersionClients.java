@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Numbered client processes, and the history of their calls. It includes the calls of killed processes. */
@@ -105,6 +106,13 @@ final class VersionClients implements AutoCloseable {
             run(number, Objects.requireNonNull(running.get(number)).command());
             awaitUntil("hits of a new client", () -> hits(number) >= more);
         }
+    }
+
+    /** Waits for more hits of each running client, and replaces none. */
+    void awaitHitsOfAll(int more) throws IOException {
+        read();
+        var before = running.keySet().stream().collect(Collectors.toMap(number -> number, number -> hits(number)));
+        before.forEach((number, hits) -> awaitUntil("hits of client " + number, () -> hits(number) >= hits + more));
     }
 
     /** Reads the output of the processes until a condition holds. */
