@@ -62,12 +62,21 @@ public final class OtherJvm implements AutoCloseable {
         return command;
     }
 
-    /** Sends a line and returns the answer. */
-    public String execute(String line) throws IOException {
+    Process process() {
+        return process;
+    }
+
+    /** Sends a line that the JVM may not live to answer. */
+    void send(String line) throws IOException {
         var commands = process.outputWriter(StandardCharsets.UTF_8);
         commands.write(line);
         commands.newLine();
         commands.flush();
+    }
+
+    /** Sends a line and returns the answer. */
+    public String execute(String line) throws IOException {
+        send(line);
         for (var answer = answers.readLine(); answer != null; answer = answers.readLine()) {
             if (answer.startsWith(ANSWER)) {
                 return answer.substring(ANSWER.length());

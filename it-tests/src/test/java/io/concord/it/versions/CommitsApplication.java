@@ -71,12 +71,7 @@ public final class CommitsApplication {
         @CacheEvict(cacheNames = CACHE, key = "#p0")
         public long commit(int key, LongConsumer afterCommit) {
             long version = update(key);
-            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                @Override
-                public void afterCommit() {
-                    afterCommit.accept(version);
-                }
-            });
+            passAfterCommit(version, afterCommit);
             return version;
         }
 
@@ -123,6 +118,16 @@ public final class CommitsApplication {
             new CommitsApplication(context.getBean(Versions.class), context.getBean(ConcordCacheManager.class))
                     .run(Role.valueOf(arguments[1]));
         }
+    }
+
+    /** Passes a version on when the current transaction has committed. */
+    public static void passAfterCommit(long version, LongConsumer afterCommit) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                afterCommit.accept(version);
+            }
+        });
     }
 
     private void run(Role role) {
