@@ -62,9 +62,10 @@ class DroppedValuesTest {
     }
 
     private static void load(ConcordSpringCache cache, Object key) {
-        await().pollDelay(Duration.ZERO)
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> cache.get(key, Object::new) == cache.get(key, Object::new));
+        await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(30)).until(() -> {
+            var loaded = cache.get(key, Object::new);
+            return loaded == cache.get(key, Object::new);
+        });
     }
 
     private static Stream<String> drops(ConcordSpringCache cache) {

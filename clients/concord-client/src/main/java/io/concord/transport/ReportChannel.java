@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the reports of a cache manager. Each gets one attempt, and its failure pauses no endpoint. A report uses an open standing
- * connection if the member has offered that, because HTTP costs the member several times as much. For one report at a time.
+ * connection if the member has offered that, because HTTP costs the member more. For one report at a time.
  */
 public final class ReportChannel {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);

@@ -40,7 +40,7 @@ final class Outbox {
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final int UNGATHERED_MAX = 2;
-private static final int NOTICES_MAX = 1_000;
+    private static final int NOTICES_MAX = 1_000;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final long END_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -59,11 +59,12 @@ private static final int NOTICES_MAX = 1_000;
         @Nullable Request last;
 
         long lastNanos;
-/** Whether the last answer took longer than notices gather. Gathering would then only make them miss a round. */
-boolean isSlow;
+        /** Whether the last answer took longer than notices gather. Gathering would then only make them miss a round. */
+        boolean isSlow;
 
         boolean isFree(long nowNanos) {
-            return last == null || nowNanos - lastNanos >= GATHER_NANOS * (underWay.size() - (isSlow ? UNGATHERED_MAX : 0));
+            return last == null
+                    || nowNanos - lastNanos >= GATHER_NANOS * (underWay.size() - (isSlow ? UNGATHERED_MAX : 0));
         }
     }
 
@@ -263,7 +264,10 @@ boolean isSlow;
         synchronized (this) {
             var lane = request.lane();
             lane.underWay.removeIf(other -> other == request);
-            if (lane.last == request) { lane.last = null; lane.isSlow = subscriber.connection.nanoTime() - lane.lastNanos > GATHER_NANOS; }
+            if (lane.last == request) {
+                lane.last = null;
+                lane.isSlow = subscriber.connection.nanoTime() - lane.lastNanos > GATHER_NANOS;
+            }
             if (!isConfirmed && !request.ends().isEmpty()) {
                 end(request.ends(), END_RETRY_NANOS);
             }

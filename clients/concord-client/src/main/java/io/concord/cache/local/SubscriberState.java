@@ -355,9 +355,10 @@ final class SubscriberState {
         if (lease == null) {
             return;
         }
-        // If a renewal brings the invalidations, the waiting request is probably stuck. A young one only awaits its round.
-boolean isStuck = waiting != null && sent.listen().renews() && nowNanos - waiting.atNanos() >= PAUSE_NANOS;
-if (sent == waiting || (hasChanges && (waiting == null || isStuck))) {
+        // If a renewal brings the invalidations, the waiting request is probably stuck. A young one only awaits its
+        // round.
+        boolean isStuck = waiting != null && sent.listen().renews() && nowNanos - waiting.atNanos() >= PAUSE_NANOS;
+        if (sent == waiting || (hasChanges && (waiting == null || isStuck))) {
             waiting = null;
             boolean isAhead = isComplete && !lease.position.equals(sent.listen().seen());
             waitAtNanos = isAhead ? nowNanos : sent.atNanos() + PAUSE_NANOS;

@@ -2,7 +2,10 @@ package io.concord.core.format;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +18,8 @@ import java.util.function.BiConsumer;
  */
 public final class ByteWriter {
     private static final int CAPACITY_BYTES_DEFAULT = 128;
+    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private byte[] buffer;
     private int size;
@@ -44,7 +49,7 @@ public final class ByteWriter {
 
     public ByteWriter i32(int value) {
         reserve(Integer.BYTES);
-        ByteBuffer.wrap(buffer).putInt(size, value);
+        INTS.set(buffer, size, value);
         size += Integer.BYTES;
         return this;
     }
@@ -58,7 +63,7 @@ public final class ByteWriter {
 
     public ByteWriter i64(long value) {
         reserve(Long.BYTES);
-        ByteBuffer.wrap(buffer).putLong(size, value);
+        LONGS.set(buffer, size, value);
         size += Long.BYTES;
         return this;
     }
@@ -74,7 +79,10 @@ public final class ByteWriter {
             throw new IllegalArgumentException("text has a lone surrogate at index " + Utf8.firstLoneSurrogate(text));
         }
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        return u16(utf8.length).raw(ByteBuffer.wrap(utf8));
+        u16(utf8.length).reserve(utf8.length);
+        System.arraycopy(utf8, 0, buffer, size, utf8.length);
+        size += utf8.length;
+        return this;
     }
 
     /** Writes an i32 length and the bytes. */

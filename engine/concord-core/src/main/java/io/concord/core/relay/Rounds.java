@@ -25,13 +25,13 @@ final class Rounds {
     private List<Reader> next = new ArrayList<>();
     private long firstNoticeMillis;
     private long beganMillis;
-private long endMillis;
+    private long endMillis;
     private int writers;
     private int expectedWriters;
 
     Rounds(long nowMillis) {
         this.beganMillis = nowMillis;
-this.endMillis = nowMillis;
+        this.endMillis = nowMillis;
     }
 
     void add(Reader reader, long nowMillis) {
@@ -60,7 +60,7 @@ this.endMillis = nowMillis;
             return endMillis;
         }
         // Lingering may cost as much time as the round that it can save.
-long lingerMillis = Math.min(LINGER_MILLIS_MAX, 1 + endMillis - beganMillis);
+        long lingerMillis = Math.min(LINGER_MILLIS_MAX, 1 + endMillis - beganMillis);
         return (writers == 0 ? Math.max(endMillis, firstNoticeMillis) : endMillis) + lingerMillis;
     }
 
@@ -69,7 +69,7 @@ long lingerMillis = Math.min(LINGER_MILLIS_MAX, 1 + endMillis - beganMillis);
         var readers = next;
         next = new ArrayList<>(readers.size());
         beganMillis = nowMillis;
-expectedWriters = writers;
+        expectedWriters = writers;
         writers = 0;
         unconfirmed.clear();
         for (var reader : readers) {

@@ -225,7 +225,7 @@ class NoticeBoardTest {
 
         writer.post(EVICTION);
         now += 5;
-for (var client : fleet) {
+        for (var client : fleet) {
             client.seen = new Position(client.seen.stamp(), 1, client.seen.number() + 1);
             board.heard(client.listen(), Samples.ALICE, now);
             client.poll();

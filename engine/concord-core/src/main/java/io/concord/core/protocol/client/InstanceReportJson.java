@@ -71,15 +71,31 @@ public final class InstanceReportJson {
     }
 
     private static String json(Object value) {
+        var out = new StringBuilder();
+        append(out, value);
+        return out.toString();
+    }
+
+    private static void append(StringBuilder out, Object value) {
+        var comma = "";
         if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .map(member -> json(member.getKey()) + ":" + json(member.getValue()))
-                    .collect(Collectors.joining(",", "{", "}"));
+            out.append('{');
+            for (var member : map.entrySet()) {
+                append(out.append(comma), member.getKey());
+                append(out.append(':'), member.getValue());
+                comma = ",";
+            }
+            out.append('}');
+        } else if (value instanceof List<?> list) {
+            out.append('[');
+            for (var element : list) {
+                append(out.append(comma), element);
+                comma = ",";
+            }
+            out.append(']');
+        } else {
+            out.append(value instanceof String text ? JsonStrings.quoted(text) : value);
         }
-        if (value instanceof List<?> list) {
-            return list.stream().map(InstanceReportJson::json).collect(Collectors.joining(",", "[", "]"));
-        }
-        return value instanceof String text ? JsonStrings.quoted(text) : value.toString();
     }
 
     /**
