@@ -133,7 +133,10 @@ public final class CacheReports {
 
     /** Takes a client's report, and passes it on. Returns whether this member knew the instance before. */
     public boolean accept(Author author, InstanceReport report) {
-        host.share(author, report);
+        // An empty report shows only that its instance lives, and every second one is enough for that.
+        if (!report.caches().isEmpty() || !report.answers().isEmpty() || report.number() % 2 == 0) {
+            host.share(author, report);
+        }
         return received(author, report);
     }
 
