@@ -246,7 +246,10 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
                 !opened.isEmpty() && worksWithoutCluster() ? opened.elements().nextElement().methods : null;
         if (lenient != null && lenient.isInOutage()) {
             evictTagLater(tag);
-            return 0;
+            // If the outage has just ended, the recovery may not have seen this eviction.
+            if (lenient.isInOutage()) {
+                return 0;
+            }
         }
         try {
             return given.observations.waitForTag().get(() -> {

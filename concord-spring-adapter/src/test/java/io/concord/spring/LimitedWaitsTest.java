@@ -194,6 +194,38 @@ class LimitedWaitsTest {
         tag.join();
     }
 
+    @Tag("wide")
+    @Test
+    void a_put_after_a_read_that_has_given_up_does_not_undo_an_eviction() {
+        var settings = LOCAL.withValues(Values.SHARED).withOnUnavailable(Fallback.MISS);
+        var other = start(instances.store.endpoint(), 30_000, settings).cache("prices");
+        network.set(State.REFUSING);
+        var instance = instances.start(network.endpoint(), 30_000, builder -> builder.cacheDefaults(settings));
+        var cache = Objects.requireNonNull(instance.manager().getConcordCache("prices"));
+
+        assertThat(cache.get(7)).isNull();
+        other.evict(7);
+        network.set(State.OPEN);
+        cache.put(7, "old");
+
+        assertThat(other.get(7)).isNull();
+    }
+
+    @Tag("wide")
+    @Test
+    void the_read_of_a_counter_waits_through_a_short_outage() {
+        var settings =
+                LOCAL.withValues(Values.SHARED).withOnUnavailable(Fallback.MISS).withEvictable(false);
+        var cache = warm(start(network.endpoint(), 30_000, settings), "failures");
+        network.set(State.REFUSING);
+
+        var read = CompletableFuture.supplyAsync(() -> cache.get(7, String.class));
+        await().during(Duration.ofSeconds(1)).until(() -> !read.isDone());
+        network.set(State.OPEN);
+
+        assertThat(read.join()).isEqualTo("old");
+    }
+
     @Test
     void a_lease_prevents_an_outage_and_ends_it() {
         var cache = warm(instances.start(), "prices");

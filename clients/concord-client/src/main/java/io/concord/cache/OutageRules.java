@@ -42,14 +42,14 @@ public final class OutageRules {
                         ended -> isPresent() ? CompletableFuture.failedFuture(OutagePolicy.notSent()) : Stages.DONE);
     }
 
-    /** The time of a loader or a writer is the application's own. */
-    private boolean isLimited() {
-        return policy != null && policy.worksWithoutCluster() && !store.hasLoaderOrWriter();
+    /** The time of a loader or a writer is the application's own. A miss in a cache of state could reset a counter. */
+    boolean isLimited() {
+        return policy != null && policy.worksWithoutCluster() && !store.hasLoaderOrWriter() && !store.keepsEntries();
     }
 
     /** Returns whether a read has stopped waiting for a request that is still under way. */
     boolean isClusterLate() {
-        return forCluster.isExceeded() && isLimited();
+        return forCluster.isExceeded(store) && isLimited();
     }
 
     /** Runs a read. All reads of local values need the same lease, so they share one wait. A first connection gets more time. */
@@ -62,10 +62,10 @@ public final class OutageRules {
 
     /** Runs a read of a local value that has a lease, and waits only for this instance's changes. */
     <T> CompletionStage<T> readAfterChanges(Supplier<CompletionStage<T>> read, Supplier<T> otherwise) {
-        if (forOwnChanges.isExceeded()) {
+        if (forOwnChanges.isExceeded(store)) {
             return CompletableFuture.completedFuture(otherwise.get());
         }
-        return policy == null ? read.get() : forOwnChanges.apply(store, read.get(), otherwise);
+        return policy == null || store.keepsEntries() ? read.get() : forOwnChanges.apply(store, read.get(), otherwise);
     }
 
     /** Limits the wait for a further step of a read, such as its fill. A call whose read has waited in vain does not wait again. */

@@ -160,9 +160,21 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         removeAtRollback(transaction, slot.scope());
         return cache.changeOrPostpone(
                 slot.scope(),
-                () -> slot.fill(value, cache.policy.tags(slot.key(), value), stamp, true)
+                () -> replace(slot, value, stamp)
                         .thenApply(filled -> droppedIfFailed(transaction, slot, filled))
                         .thenCompose(filled -> cache.discardUnless(filled.existing() == null, slot.scope())));
+    }
+
+    /** A read that has given up can leave the stamp 0, with which the cluster would check nothing. */
+    private CompletionStage<FillResult> replace(EntrySlot slot, Object value, long stamp) {
+        var tags = cache.policy.tags(slot.key(), value);
+        return stamp != 0 || cache.store.isLocal() || !cache.outage.isLimited()
+                ? slot.fill(value, tags, stamp, true)
+                : cache.store
+                        .whenOpen()
+                        .thenCompose(open -> cache.store.stamp() == 0
+                                ? slot.fill(value, tags, 0, true)
+                                : cache.store.discard(slot.scope()).thenApply(done -> FillResult.NOTHING));
     }
 
     /** Outside of a transaction, the put replaces whatever the entry has. Within one, the key must not change before the commit. */

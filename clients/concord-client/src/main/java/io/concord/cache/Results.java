@@ -297,9 +297,10 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
 
     @Override
     public CompletionStage<?> refreshStamp() {
-        return policy().isOffline()
+        return policy().isOffline() || state().outage.isPresent()
                 ? CompletableFuture.completedFuture(false)
                 : values().refreshStamp()
+                        .whenComplete((done, failure) -> state().outage.note(failure))
                         .handle((done, failure) -> failure == null || policy().isMiss(Failures.cause(failure)));
     }
 

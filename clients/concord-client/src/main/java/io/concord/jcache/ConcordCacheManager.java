@@ -87,6 +87,9 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         this.environment = environment;
         this.threads = threads;
         this.localCaches = localCaches;
+        if (environment.connection() instanceof HttpStoreConnection http) {
+            readLimit.extendFirstWhile(http::isUntroubled);
+        }
         this.factory =
                 new CacheFactory(this, environment, threads, new Borrower(environment.connection(), threads.timer()));
     }

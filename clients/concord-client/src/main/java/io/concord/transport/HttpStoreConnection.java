@@ -202,6 +202,11 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         return besideBatches(request);
     }
 
+    /** Returns whether no attempt has failed so far. */
+    public boolean isUntroubled() {
+        return !liveness.hasDoubted();
+    }
+
     private CompletionStage<Outcome> besideBatches(BatchOperation.Read read) {
         var generation = http.cluster().current();
         return loans.send(

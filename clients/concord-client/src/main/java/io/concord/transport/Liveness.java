@@ -52,6 +52,7 @@ final class Liveness {
     private boolean isTicking;
     private boolean wasUsed;
     private boolean hasWarned;
+    private boolean hasDoubted;
 
     private final class Member {
         private final URI uri;
@@ -143,8 +144,13 @@ final class Liveness {
     /** Records that a member has not served a request. Probes decide what that means. */
     synchronized void doubt(URI endpoint) {
         member(endpoint).needsProbe = true;
+        hasDoubted = true;
         wasUsed = true;
         keepTicking();
+    }
+
+    synchronized boolean hasDoubted() {
+        return hasDoubted;
     }
 
     synchronized boolean isAvoided(URI endpoint) {

@@ -77,9 +77,9 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         connection.onNewCluster(() -> subscriber.restart(subscriber.state(), true, false));
     }
 
-    /** Returns whether this instance has a valid lease. */
+    /** Returns whether this instance has a valid lease, or lacks one only because of a recovery. */
     public boolean isLeased() {
-        return subscriber.isLeased();
+        return subscriber.isLeased() || (subscriber.recovery() != 0 && subscriber.isServed());
     }
 
     public Stamps stamps() {

@@ -385,7 +385,10 @@ final class RegionCache {
     CompletableFuture<?> add(ChangeSet set, List<CacheChange> changes) {
         if (policy.isOffline()) {
             changes.forEach(change -> parts.state().evictLater(change.scope));
-            return CompletableFuture.completedFuture(false);
+            // If the outage has just ended, the recovery may not have seen these evictions.
+            if (policy.isOffline()) {
+                return CompletableFuture.completedFuture(false);
+            }
         }
         changes.forEach(set::add);
         return CacheChange.sent(changes);

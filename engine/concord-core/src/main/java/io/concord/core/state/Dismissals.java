@@ -3,9 +3,9 @@ package io.concord.core.state;
 import io.concord.core.command.Command;
 import io.concord.core.operation.Subscribe;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
@@ -39,7 +39,7 @@ public final class Dismissals {
         }
     }
 
-    private final Map<Long, Timers> timers = new HashMap<>();
+    private final Map<Long, Timers> timers = new TreeMap<>();
     private long lastMillis;
 
     /**
