@@ -94,7 +94,7 @@ class AsynchronousCall extends MethodCall {
 
     /** Waits on this thread, because there is no result that could wait for the changes. */
     Object failAfterWrites(Throwable failure) throws Throwable {
-        underWay.join();
+        settled().join();
         throw failure;
     }
 

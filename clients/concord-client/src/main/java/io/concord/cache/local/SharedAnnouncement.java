@@ -35,7 +35,7 @@ final class SharedAnnouncement {
     private final Set<Commit> committing = new LinkedHashSet<>();
     private boolean isWatching;
     /** While one commit is slow, the next ones probably are, too. */
-    private int slowCommits;
+    private final Set<Commit> slow = new LinkedHashSet<>();
 
     private @Nullable Use present;
     private boolean isBeginning;
@@ -91,7 +91,8 @@ final class SharedAnnouncement {
         /** Call it once, when the database has answered. Returns the announcement that the caller must end, if there is one. */
         @Nullable Announced finish() {
             synchronized (SharedAnnouncement.this) {
-                slowCommits -= committing.remove(this) ? 0 : 1;
+                committing.remove(this);
+                slow.remove(this);
             }
             own.complete(null);
             return own.join();
@@ -128,13 +129,13 @@ final class SharedAnnouncement {
 
     private synchronized List<Commit> takeSlow() {
         long now = subscriber.connection.nanoTime();
-        var slow = committing.stream()
+        var found = committing.stream()
                 .filter(commit -> now - commit.beganNanos >= SLOW_NANOS)
                 .toList();
-        slow.forEach(committing::remove);
-        slowCommits += slow.size();
+        found.forEach(committing::remove);
+        slow.addAll(found);
         watch();
-        return slow;
+        return found;
     }
 
     /** Notes a commit. Returns null if it needs an announcement of its own. */
@@ -145,7 +146,9 @@ final class SharedAnnouncement {
         synchronized (this) {
             boolean isBusy = pace.noteCommit(now);
             busyNanos = isBusy ? now : busyNanos;
-            if (slowCommits > 0) {
+            // A call whose publisher is cancelled never finishes.
+            slow.removeIf(commit -> now - commit.beganNanos >= AGE_NANOS_MAX);
+            if (!slow.isEmpty()) {
                 return null;
             }
             var known = present;
