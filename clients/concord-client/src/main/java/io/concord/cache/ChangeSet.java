@@ -388,8 +388,10 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     /** A change whose caller does not wait for it any more leaves its failure to the policy. */
     private CompletionStage<?> sendLast(List<CacheChange> due) {
         Announcements ended;
+        CompletionStage<?> announcing;
         synchronized (this) {
             ended = announcements;
+            announcing = awaitedAnnouncement;
             announcements = ended.next();
             awaitedAnnouncement = Stages.DONE;
             hasAnnounced = false;
@@ -398,7 +400,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         var unawaited = due.stream()
                 .filter(change -> !change.isAwaited || change.isSent)
                 .toList();
-        var ends = Delivery.last(due, ended);
+        var ends = Delivery.last(due, ended, announcing);
         return Stages.all(
                 unawaited, change -> change.cache.policy.atTransactionEnd(ends.getOrDefault(change, Stages.DONE)));
     }

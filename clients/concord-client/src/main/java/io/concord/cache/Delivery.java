@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.OutagePolicy;
 import io.concord.cache.store.Relay;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
@@ -34,12 +35,31 @@ final class Delivery {
         this.announcements = announcements;
     }
 
-    /** Sends changes and ends the announcements. Returns the end of each change. This instance's reads of the entries wait until then. */
-    static Map<CacheChange, CompletionStage<Boolean>> last(List<CacheChange> changes, Announcements announcements) {
+    /**
+     * Sends changes and ends the announcements. Returns the end of each change. This instance's reads of the entries wait until then.
+     *
+     * @param announcing an announcement that the commit has not waited for. Its timeout also ends the changes, so that the two do not add up
+     */
+    static Map<CacheChange, CompletionStage<Boolean>> last(
+            List<CacheChange> changes, Announcements announcements, CompletionStage<?> announcing) {
         var delivery = new Delivery(CacheChange.postponeInOutage(changes), true, announcements);
         var free = delivery.whenFree();
-        return delivery.start(() ->
-                free.thenCompose(ready -> delivery.evict(1)).whenComplete((done, failure) -> announcements.endRest()));
+        return delivery.start(() -> delivery.untilOutage(
+                announcing,
+                free.thenCompose(ready -> delivery.evict(1)).whenComplete((done, failure) -> announcements.endRest())));
+    }
+
+    private CompletionStage<Boolean> untilOutage(CompletionStage<?> announcing, CompletionStage<Boolean> evicted) {
+        if (announcing.toCompletableFuture().isDone()) {
+            return evicted;
+        }
+        var ended = evicted.toCompletableFuture().copy();
+        announcing.thenRun(() -> {
+            if (changes.stream().allMatch(change -> change.cache.policy.isOffline())) {
+                ended.completeExceptionally(OutagePolicy.notSent());
+            }
+        });
+        return ended;
     }
 
     /**

@@ -362,7 +362,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
             }
             change.isSent = true;
             record(transaction, change);
-            Delivery.last(List.of(change), new Announcements());
+            Delivery.last(List.of(change), new Announcements(), Stages.DONE);
         }
         return change.first;
     }
