@@ -11,7 +11,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
  * evictions. Loaded only if spring-tx is present.
  */
 final class ApplicationCallbacks {
-    /** These only release connections and sessions. Those of JMS, AMQP and Kafka look alike, but they send messages. */
+    /** The callbacks in these packages only release connections and sessions. The callbacks of JMS, AMQP and Kafka look alike, but they send messages. */
     private static final List<String> DATABASE_PACKAGES =
             List.of("org.springframework.jdbc.", "org.springframework.orm.", "org.mybatis.spring.");
 

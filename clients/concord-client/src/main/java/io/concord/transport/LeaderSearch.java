@@ -35,7 +35,7 @@ final class LeaderSearch {
     private volatile long term;
     private volatile @Nullable Found found;
 
-    /** @param endpoint that of the leader, or the current one if the leader is at none */
+    /** @param endpoint the leader's endpoint; the current endpoint if the leader's is unknown */
     private record Found(long term, Endpoint endpoint, long atNanos) {}
 
     LeaderSearch(

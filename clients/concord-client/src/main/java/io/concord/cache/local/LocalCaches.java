@@ -41,7 +41,7 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     private final AtomicLong recovery = new AtomicLong();
     private final AtomicLong upgradeCheckNanos;
     private final AtomicBoolean isJoinDue = new AtomicBoolean();
-    /** Those of closed caches, until the cluster has their changes. */
+    /** The pending writes of closed caches. They stay here until the cluster has them. */
     private final Set<OwnWrites> closedWriters = ConcurrentHashMap.newKeySet();
 
     private volatile CompletableFuture<Boolean> delivery = CompletableFuture.completedFuture(true);

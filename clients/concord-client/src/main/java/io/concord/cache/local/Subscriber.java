@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * answers, and sends its requests. Its lock guards that state and the {@link PollReader}. Thread-safe.
  */
 final class Subscriber {
-    /** The time between two renewals, and the patience for the second one. */
+    /** The interval of renewals plus the timeout of one renewal. */
     private static final long SERVED_NANOS = TimeUnit.MILLISECONDS.toNanos(1_200);
 
     final StoreConnection connection;

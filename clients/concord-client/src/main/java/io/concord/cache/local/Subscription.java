@@ -162,7 +162,7 @@ public final class Subscription implements AutoCloseable {
         return lastTurn;
     }
 
-    /** Applies an eviction in this instance alone, so that it refuses the loads under way. No names stand for all keys. */
+    /** Applies an eviction in this instance alone, so that it refuses the loads under way. An empty list stands for all keys. */
     void invalidateHere(List<Integer> names) {
         var keys = new NoticeKeys();
         keys.add(cache, names);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * instances store those keys again. The writer's commit can still reach the database, so the leader repeats the evictions until they expire.
  */
 final class OpenAnnouncements {
-    /** Shorter than the removal of a subscriber with announcements takes. Until that removal, a new leader would clear its caches. */
+    /** The silence after which a writer counts as dead. It ends while the writer is still subscribed, so an election loses no eviction. */
     static final long SILENT_MILLIS_MAX = Subscribe.LEASE_MILLIS + 250;
 
     /** Counts as {@link Journal#sizeOf} does. */
@@ -50,7 +50,7 @@ final class OpenAnnouncements {
     }
 
     private final Map<Writer, Own> byWriter = new LinkedHashMap<>();
-    /** Those that keep instances from storing keys. */
+    /** The announcements that keep instances from storing keys. */
     private final Map<Id, Open> blocking = new LinkedHashMap<>();
 
     private int size;

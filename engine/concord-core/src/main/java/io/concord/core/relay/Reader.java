@@ -18,15 +18,15 @@ final class Reader {
     Subscriber subscriber;
     /** The number of the last notice for the subscriber. */
     long posted;
-    /** The number that it must confirm. It stays below {@link #posted} until the next round. */
+    /** The number that the subscriber must confirm. It stays below {@link #posted} until the next round. */
     long due;
 
     long confirmed;
-    /** No lease of the subscriber began later. */
+    /** The latest time at which the subscriber's lease can have begun. */
     long renewedMillis;
     /** The time between its last two renewals. */
     long renewalGapMillis;
-    /** Whether it has no lease, and never gets one again. */
+    /** Whether the subscriber has no lease, and never gets one again. */
     boolean isOver;
 
     record Poll(Position seen, HeldRequest request) {}

@@ -22,7 +22,7 @@ final class Readers {
     /** A client replaces a poll that seems to be stuck. */
     private static final int POLLS_MAX = 4;
 
-    /** With more, the oldest writer must resend its notices. That leaves room on the node's connections for the polls. */
+    /** With more waiting writers, the oldest writer must resend its notices. That leaves room on the node's connections for the polls. */
     private static final int WRITERS_MAX = 4_000;
 
     private final long term;
@@ -92,7 +92,7 @@ final class Readers {
         }
     }
 
-    /** Makes notices due for the other subscribers of their caches. One that adds a cache later asks for its notices before it uses the cache. */
+    /** Makes notices due for the other subscribers of their caches. A subscriber that adds a cache later asks for its notices before it uses the cache. */
     Posted post(@Nullable Writer writer, List<Notice.Part> parts, long number, long nowMillis) {
         var audiences = new LinkedHashMap<Namespace, List<Reader>>();
         boolean isPaced = false;
@@ -154,7 +154,7 @@ final class Readers {
         }
     }
 
-    /** Holds a poll. That of an unknown subscriber ends at once. */
+    /** Holds a poll. The poll of an unknown subscriber ends at once. */
     void hold(@Nullable Reader reader, Reader.Poll poll) {
         if (reader == null || isClosed || hasChanges(reader, poll.seen())) {
             ended.add(poll.request().met());

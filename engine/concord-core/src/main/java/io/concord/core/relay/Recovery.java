@@ -42,7 +42,7 @@ final class Recovery {
 
     /** One lease covers all caches of a client, so each answer must consider all that the client has asked for. */
     static final class Client {
-        /** Some of them may not be held any more. */
+        /** The client's caches that the recovery has held. Some may be free by now. */
         private final Set<Namespace> caches = new LinkedHashSet<>();
 
         boolean wasHeld = true;
