@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.internal.LocalHits;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.ConcordCache;
@@ -127,7 +128,11 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         var call = MethodCall.current();
         boolean isPlain = call == null ? FollowedLoads.current() == null : call.check() == null;
         var hit = isPlain && hits != null ? hits.find(key) : null;
-        return hit != null ? hit : read(call, key);
+        var found = hit != null ? hit : read(call, key);
+        if (call == null && found != null && methods.putAfterMissIsLoad) {
+            writes.directMisses().hit(key);
+        }
+        return found;
     }
 
     private @Nullable Object read(@Nullable MethodCall call, Object key) {
@@ -163,7 +168,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         }
         unwrapped.check(getName());
         if (!methods.results.keepsEntries()) {
-            writes.directMisses().missed(key, methods.results.stamp());
+            writes.missed(key);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.LocalHits;
 import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
@@ -38,6 +39,7 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source {
     final ConcordCache<Object, Object> entries;
     final CacheSettings settings;
     final CachedResults results;
+    final boolean putAfterMissIsLoad;
 
     /** Null unless hits are verified. */
     final @Nullable HitVerifier verifier;
@@ -74,6 +76,7 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source {
         var stored = entries.results(this);
         this.verifier = settings.verify() > 0 ? stored.verifier() : null;
         this.results = follower == null ? stored : followed(stored, follower);
+        this.putAfterMissIsLoad = results instanceof LocalHits.Source source && source.putAfterMissIsLoad();
         if (weigher != null
                 && (stored.localState().isEmpty()
                         || settings.eviction().maxBytes().orElse(0L) == 0)) {

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.DirectMisses;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
@@ -33,6 +34,16 @@ record Writes(
         CompletionStage<?> into(CachedResults results, Object key, Object value);
     }
 
+    /** Notes a miss outside of a {@link MethodCall}. A shared cache may hold state, so only its last miss can make a put a load. */
+    void missed(Object key) {
+        if (cache.results.isLocal()) {
+            directMisses.take(key);
+        } else {
+            directMisses.forget();
+        }
+        directMisses.missed(key, cache.results.stamp());
+    }
+
     Write eviction(Object key) {
         directMisses.take(key);
         return new Write(MethodCall.current(), false, results -> results.evict(key));
@@ -53,9 +64,11 @@ record Writes(
             check.compare(call.name(), value);
             return new Write(call, true, results -> CompletableFuture.completedFuture(false));
         }
-        var stamp = directMisses.take(key);
-        var isLoad = call != null && misses != null && miss != null && misses.isLoad(call.getArguments(), value);
-        var store = call == null ? direct(stamp, delayed) : ofMethod(call, miss, isLoad);
+        var directMiss = directMisses.take(key);
+        var isLoad = call == null
+                ? isDeclaredLoad(directMiss)
+                : misses != null && miss != null && misses.isLoad(call.getArguments(), value);
+        var store = call == null ? direct(directMiss, isLoad, delayed) : ofMethod(call, miss, isLoad);
         var raced = call != null && call.run().snapshots.isRaced();
         var returned =
                 call == null || value == null ? value : call.run().snapshots.asReturned(value);
@@ -93,8 +106,15 @@ record Writes(
                 results.fill(key, Objects.requireNonNull(call.misses()).toStore(cache, value), stamp);
     }
 
-    private Store direct(OptionalLong missStamp, boolean delayed) {
-        if (missStamp.isPresent() && cache.results.isLocal() && UnwrappedAdvice.isLoad()) {
+    private boolean isDeclaredLoad(DirectMisses.@Nullable Miss miss) {
+        return cache.putAfterMissIsLoad && miss != null && miss.precedesLoad();
+    }
+
+    private Store direct(DirectMisses.@Nullable Miss miss, boolean isLoad, boolean delayed) {
+        var missStamp = miss != null && (cache.results.isLocal() || miss.isRecent())
+                ? OptionalLong.of(miss.stamp())
+                : OptionalLong.empty();
+        if (missStamp.isPresent() && (isLoad || (cache.results.isLocal() && UnwrappedAdvice.isLoad()))) {
             return (results, key, value) -> results.fill(key, value, missStamp.getAsLong());
         }
         cache.watchDirectPut(delayed);

@@ -9,6 +9,7 @@ import io.concord.cache.operation.CacheWiring;
 import io.concord.cache.operation.Call;
 import io.concord.cache.operation.ClusterEntries;
 import io.concord.cache.operation.NearReads;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.shared.SharedValues;
 import io.concord.cache.statistics.Reporter;
@@ -52,9 +53,15 @@ public final class CacheEngine {
 
     /** Returns the entrance for one adapter. The steps of {@code background} must run on the threads of the manager. */
     public CachedResults results(ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies) {
+        return results(policy, background, copies, settings.current());
+    }
+
+    /** Like the method above, for an adapter that applies some of the cache's settings itself. */
+    public CachedResults results(
+            ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies, CacheSetup setup) {
         var cluster = new ClusterEntries(
                 cache, background, policy.keyPrefix(), localCaches.stamps(), settings.keepsEntries());
-        var local = localEntries(cluster, settings.mode(policy));
+        var local = localEntries(cluster, settings.mode(policy), setup);
         var state = new ResultState(
                 local == null ? cluster : local, policy, evictionRetries, readLimit, EnumSet.allOf(Safeguard.class));
         if (policy instanceof OutagePolicy rule) {
@@ -68,15 +75,11 @@ public final class CacheEngine {
             local.deliverFrom(state);
         }
         var values = new ValueSwitch(new SharedValues(cluster, copies, state), local, state);
-        var parts = new Results.Parts(
-                new ResultParts(cluster, local, state),
-                values,
-                new SharedLoads(state),
-                settings.current().isPrivate());
+        var parts = new Results.Parts(new ResultParts(cluster, local, state), values, new SharedLoads(state), setup);
         return new Results(parts, policy, false);
     }
 
-    private @Nullable LocalEntries localEntries(ClusterEntries cluster, ResultMode mode) {
+    private @Nullable LocalEntries localEntries(ClusterEntries cluster, ResultMode mode, CacheSetup setup) {
         if (!mode.isLocal()) {
             return null;
         }
@@ -88,8 +91,7 @@ public final class CacheEngine {
                                     + "': it has a loader or a writer");
             return null;
         }
-        return new LocalEntries(
-                cluster, subscription(), settings.current(), mode.onUnavailable() == OnUnavailable.STALE);
+        return new LocalEntries(cluster, subscription(), setup, mode.onUnavailable() == OnUnavailable.STALE);
     }
 
     public boolean hasLocalValues() {

@@ -3,6 +3,7 @@ package io.concord.cache;
 import io.concord.cache.internal.LeaseWait;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.operation.ClusterEntries;
+import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.store.Caller;
 import io.concord.cache.store.CallerThread;
 import io.concord.cache.store.ResultStore.EntrySlot;
@@ -46,7 +47,7 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     private final boolean hasDirectPuts;
 
     /** The parts that all views of a cache share. */
-    record Parts(ResultParts stores, ValueSwitch values, SharedLoads loads, boolean isPrivate) {}
+    record Parts(ResultParts stores, ValueSwitch values, SharedLoads loads, CacheSetup setup) {}
 
     Results(Parts cache, CallContext call, boolean hasDirectPuts) {
         this.cache = cache;
@@ -93,7 +94,9 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     public HitVerifier verifier() {
         var outsideOfCalls = new CallContext.Fixed(null, OptionalLong.empty(), Object.class, false, false);
         return new ResultVerifier(
-                in(outsideOfCalls), key -> values().slot(key, steps(), outsideOfCalls), cache.isPrivate());
+                in(outsideOfCalls),
+                key -> values().slot(key, steps(), outsideOfCalls),
+                cache.setup().isPrivate());
     }
 
     @Override
@@ -104,6 +107,11 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     @Override
     public @Nullable LocalHits localHits() {
         return cache.values().localHits();
+    }
+
+    @Override
+    public boolean putAfterMissIsLoad() {
+        return cache.stores().local() != null && cache.setup().putAfterMissIsLoad();
     }
 
     @Override

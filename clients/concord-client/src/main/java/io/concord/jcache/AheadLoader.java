@@ -37,13 +37,23 @@ final class AheadLoader<K, V> implements AutoCloseable {
 
     /** Loads the keys in the background and then notifies the listener, if there is one. */
     void loadAll(Set<? extends K> keys, boolean replaceExisting, @Nullable CompletionListener listener) {
+        var wanted = new HashSet<K>(keys);
+        start(
+                () -> {
+                    var caller = new CallerThread(steps);
+                    caller.await(new Preloads<>(new Call<>(wiring, caller)).loadAll(wanted, replaceExisting));
+                },
+                listener);
+    }
+
+    /** Runs the loading if the cache has a loader, and then notifies the listener. */
+    void start(Runnable loading, @Nullable CompletionListener listener) {
         if (!wiring.loader().isConfigured()) {
             completed(listener);
             return;
         }
-        var wanted = new HashSet<K>(keys);
         try {
-            loads.execute(() -> loadUnlessClosed(wanted, replaceExisting, listener));
+            loads.execute(() -> loadUnlessClosed(loading, listener));
         } catch (RejectedExecutionException e) {
             failed(listener, new CacheLoaderException("too many loads are waiting, or the cache manager is closed", e));
         }
@@ -63,14 +73,14 @@ final class AheadLoader<K, V> implements AutoCloseable {
         }
     }
 
-    private void loadUnlessClosed(Set<K> keys, boolean replaceExisting, @Nullable CompletionListener listener) {
+    private void loadUnlessClosed(Runnable loading, @Nullable CompletionListener listener) {
         var load = new CompletableFuture<Void>();
         running.add(load);
         try {
             if (closed) {
                 failed(listener, new CacheLoaderException("the cache is closed"));
             } else {
-                load(keys, replaceExisting, listener);
+                load(loading, listener);
             }
         } finally {
             running.removeIf(other -> other == load);
@@ -78,10 +88,9 @@ final class AheadLoader<K, V> implements AutoCloseable {
         }
     }
 
-    private void load(Set<K> keys, boolean replaceExisting, @Nullable CompletionListener listener) {
+    private static void load(Runnable loading, @Nullable CompletionListener listener) {
         try {
-            var caller = new CallerThread(steps);
-            caller.await(new Preloads<>(new Call<>(wiring, caller)).loadAll(keys, replaceExisting));
+            loading.run();
         } catch (RuntimeException | Error e) {
             failed(listener, e instanceof CacheException known ? known : new CacheLoaderException(e));
             return;

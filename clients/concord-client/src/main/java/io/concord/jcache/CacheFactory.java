@@ -22,6 +22,7 @@ import io.concord.transport.SharedWatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import javax.cache.CacheException;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Configuration;
 import javax.cache.configuration.Factory;
@@ -35,7 +36,7 @@ record CacheFactory(
      * Creates an open cache and starts to create its namespace, without waiting for the cluster unless there are listeners.
      *
      * @throws IllegalArgumentException if the name or the configuration is invalid
-     * @throws UnsupportedOperationException if the configuration requires storage by reference
+     * @throws UnsupportedOperationException if the configuration requires storage by reference, and no setting allows that
      */
     <K, V> ClusteredCache<K, V> make(String name, Configuration<K, V> given, Consumer<ConcordCache<?, ?>> configurer) {
         var namespace = namespace(name);
@@ -94,12 +95,11 @@ record CacheFactory(
                         threads.steps()));
         listeners.bind(new CacheListeners<>(
                 new EventSource<>(cache, namespace, store.keys(), store.values(), watch, environment.timeout())));
-        opened(cache, complete, watch, configurer);
-        return cache;
+        return opened(cache, complete, watch, configurer);
     }
 
     /** Creates the namespace, registers listeners and MBeans, and starts the watch. If that fails, closes the cache again. */
-    private static <K, V> void opened(
+    private static <K, V> ClusteredCache<K, V> opened(
             ClusteredCache<K, V> cache,
             CompleteConfiguration<K, V> configuration,
             SharedWatch watch,
@@ -107,6 +107,15 @@ record CacheFactory(
         var open = cache.open();
         try {
             configurer.accept(cache);
+            boolean isLocal = open.settings().storesByReference(configuration.isStoreByValue());
+            open.configuration().storeByValue(!isLocal);
+            if (isLocal
+                    && configuration
+                            .getCacheEntryListenerConfigurations()
+                            .iterator()
+                            .hasNext()) {
+                throw new CacheException(CacheListeners.unheard(open.name()));
+            }
             // Local values need no entries, and an opening would tell the cluster that the cache has some.
             if (!open.settings().isLocal() || open.wiring().store().near().isBounded()) {
                 open.wiring().store().opening().begin();
@@ -116,6 +125,7 @@ record CacheFactory(
             var configured = open.configuration().copy();
             open.beans().enableStatistics(configured.isStatisticsEnabled());
             open.beans().enableManagement(configured.isManagementEnabled());
+            return isLocal ? new LocalJCache<>(cache) : cache;
         } catch (RuntimeException | Error e) {
             open.lifeCycle().close();
             throw e;

@@ -36,15 +36,22 @@ import javax.cache.expiry.ExpiryPolicy;
 import javax.cache.processor.EntryProcessor;
 
 /** A cache whose entries are stored in a namespace of the cluster. */
-final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements ConcordCache<K, V> {
-    private final ConcordCacheManager manager;
-    private final CacheEngine engine;
+sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements ConcordCache<K, V> permits LocalJCache {
+    final ConcordCacheManager manager;
+    final CacheEngine engine;
 
     ClusteredCache(ConcordCacheManager manager, OpenCache<K, V> open) {
         super(open);
         this.manager = manager;
         this.engine = new CacheEngine(
                 this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries, manager.readLimit);
+    }
+
+    /** Takes the place of a cache that has not been returned to its creator yet. */
+    ClusteredCache(ClusteredCache<K, V> configured) {
+        super(configured.open);
+        this.manager = configured.manager;
+        this.engine = configured.engine;
     }
 
     void reportTo(Reporter reporter) {
@@ -57,7 +64,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     /** Returns a call whose steps run on the threads of the cache manager. */
     private Call<K, V> background() {
-        open.lifeCycle().requireOpen();
+        requireSharedEntries();
         return new Call<>(open.wiring(), open.steps()::execute);
     }
 
@@ -205,7 +212,7 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
 
     @Override
     public CompletionStage<Boolean> putIfAbsentOrUndecodableAsync(K key, V value, Set<String> tags) {
-        open.lifeCycle().requireOpen();
+        requireSharedEntries();
         var call = new Call<>(open.wiring().withUnreadableAsMiss(), open.steps()::execute);
         return new Conditions<>(call).putIfAbsent(key, value, Tags.of(tags));
     }
@@ -302,8 +309,9 @@ final class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conco
     @SuppressWarnings("unchecked")
     @Override
     public CachedResults results(ResultPolicy policy) {
-        var untyped = (ClusteredCache<Object, Object>) this;
-        var results = engine.results(policy, untyped.background(), untyped.open.local());
+        open.lifeCycle().requireOpen();
+        var untyped = (OpenCache<Object, Object>) open;
+        var results = engine.results(policy, new Call<>(untyped.wiring(), open.steps()::execute), untyped.local());
         var listeners = open.configuration().copy().getCacheEntryListenerConfigurations();
         if (engine.hasLocalValues() && listeners.iterator().hasNext()) {
             System.getLogger(CacheEngine.class.getName())

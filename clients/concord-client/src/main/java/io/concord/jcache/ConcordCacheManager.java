@@ -18,6 +18,7 @@ import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.Values;
 import io.concord.spi.EmbeddedLink;
@@ -55,6 +56,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     final EvictionRetries evictionRetries = new EvictionRetries();
     final WaitLimit readLimit = WaitLimit.forCluster();
+    final Outage outage = new Outage(this::pingAsync);
     final LocalCaches localCaches;
     private final ConcordCachingProvider provider;
     private final URI uri;

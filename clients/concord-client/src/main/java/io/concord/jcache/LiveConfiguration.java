@@ -14,10 +14,6 @@ final class LiveConfiguration<K, V> {
 
     LiveConfiguration(Configuration<K, V> given) {
         current = complete(given);
-        if (!current.isStoreByValue()) {
-            throw new UnsupportedOperationException(
-                    "the entries of a cluster are stored by value; setStoreByValue(false) is not supported");
-        }
     }
 
     private static <K, V> MutableConfiguration<K, V> complete(Configuration<K, V> given) {
@@ -39,6 +35,10 @@ final class LiveConfiguration<K, V> {
 
     Class<V> valueType() {
         return current.getValueType();
+    }
+
+    synchronized void storeByValue(boolean on) {
+        current.setStoreByValue(on);
     }
 
     synchronized void enableStatistics(boolean on) {

@@ -33,9 +33,14 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
         this.open = open;
     }
 
+    /** Throws unless an operation may use the entries in the cluster. */
+    void requireSharedEntries() {
+        open.lifeCycle().requireOpen();
+    }
+
     /** Starts an operation on this thread and waits for its result. */
     final <R> R await(Function<Call<K, V>, CompletionStage<R>> operation) {
-        open.lifeCycle().requireOpen();
+        requireSharedEntries();
         open.settings().noteDirectUse();
         var caller = new CallerThread(open.steps());
         return caller.await(operation.apply(new Call<>(open.wiring(), caller)));

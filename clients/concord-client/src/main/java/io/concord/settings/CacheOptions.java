@@ -26,6 +26,8 @@ public record CacheOptions(
         Choice onUnavailable,
         Choice staleMaxAge,
         Choice contents,
+        Choice putAfterMiss,
+        Map<String, Boolean> storeByValue,
         String prefix) {
     public static final CacheOptions STANDARD = of(SettingSources.none(), false);
 
@@ -75,6 +77,8 @@ public record CacheOptions(
                         CacheOptions::age,
                         "it must be at least 1 ms: " + Durations.EXAMPLES),
                 Choice.of(sources, ClientKey.CONTENTS, "visible", "private"),
+                Choice.of(sources, ClientKey.PUT_AFTER_MISS, "change", "load"),
+                sources.ofCaches("store-by-value", CacheOptions::flag, "it must be true or false"),
                 prefix(sources));
         var name = Namespace.DEFAULT.name();
         if (options.evictable.getOrDefault(name, false)

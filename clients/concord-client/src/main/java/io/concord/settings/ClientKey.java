@@ -126,6 +126,9 @@ public enum ClientKey {
     STALE_MAX_AGE(
             "concord.client.stale-max-age",
             "how long `stale` uses a value after it was last known to be current, such as `5s`; by default without a limit"),
+    PUT_AFTER_MISS(
+            "concord.client.put-after-miss",
+            "whether a direct `put` that follows a miss of a local value may be a `change` (default), or is always a `load`"),
     CONTENTS(
             "concord.client.contents",
             "whether callers that may read a cache can look at its local keys and values: `visible` (default) or `private`"),

@@ -43,6 +43,8 @@ final class SettingSources {
             "values",
             "on-unavailable",
             "stale-max-age",
+            "put-after-miss",
+            "store-by-value",
             "contents");
 
     private final Properties properties;

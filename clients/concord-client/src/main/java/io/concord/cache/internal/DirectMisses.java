@@ -21,29 +21,55 @@ public final class DirectMisses {
 
     private final Map<Thread, Map<Object, Miss>> owners = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** @param nanos the {@link System#nanoTime} of the miss */
-    public record Miss(long stamp, long nanos) {
+    /**
+     * @param stamp of the first miss. Shiro reads the key again between its load and its put, so a later read proves nothing
+     * @param nanos the {@link System#nanoTime} of the last miss
+     * @param isLastRead whether the thread has had no hit of the key since
+     */
+    public record Miss(long stamp, long nanos, boolean isLastRead) {
         /** After a minute, the put more likely belongs to another request. */
         public boolean isRecent() {
             return System.nanoTime() - nanos < RECENT_NANOS;
         }
+
+        /** Returns whether {@code put-after-miss=load} applies to a put that comes now. */
+        public boolean precedesLoad() {
+            return isLastRead && isRecent();
+        }
+
+        private Miss then(Miss later) {
+            return new Miss(Math.min(stamp, later.stamp), later.nanos, true);
+        }
     }
 
     public void missed(Object key, long stamp) {
-        withRoom().put(key, new Miss(stamp, System.nanoTime()));
+        withRoom().merge(key, new Miss(stamp, System.nanoTime(), true), Miss::then);
     }
 
     /** Remembers all keys of one read, however many they are. */
     public void missedAll(Collection<?> keys, long stamp) {
         var misses = withRoom();
-        var miss = new Miss(stamp, System.nanoTime());
-        keys.forEach(key -> misses.put(key, miss));
+        var miss = new Miss(stamp, System.nanoTime(), true);
+        keys.forEach(key -> misses.merge(key, miss, Miss::then));
     }
 
-    /** Returns this thread's miss of the key, and forgets it. Also call this after a hit, or after the thread's own change. */
+    /** Notes a hit. Only {@link Miss#precedesLoad} needs it. */
+    public void hit(Object key) {
+        var misses = current();
+        if (misses != null && !misses.isEmpty()) {
+            misses.computeIfPresent(key, (same, miss) -> new Miss(miss.stamp, miss.nanos, false));
+        }
+    }
+
+    /** Returns this thread's miss of the key, and forgets it. Call this for each change of the key. */
     public @Nullable Miss take(Object key) {
         var misses = current();
         return misses == null || misses.isEmpty() ? null : misses.remove(key);
+    }
+
+    public boolean has(Object key) {
+        var misses = current();
+        return misses != null && misses.containsKey(key);
     }
 
     /** Forgets all misses of this thread. */
@@ -66,8 +92,10 @@ public final class DirectMisses {
             owners.put(Thread.currentThread(), misses);
             ofThread.set(new WeakReference<>(misses));
         }
-        for (var oldest = misses.keySet().iterator(); misses.size() >= MISSES_MAX; oldest.remove()) {
+        while (misses.size() >= MISSES_MAX) {
+            var oldest = misses.keySet().iterator();
             oldest.next();
+            oldest.remove();
         }
         return misses;
     }

@@ -11,5 +11,8 @@ public interface LocalHits {
     interface Source {
         /** Returns null for a cache with shared values. */
         @Nullable LocalHits localHits();
+
+        /** Returns whether the cache has local values and {@code put-after-miss=load}. */
+        boolean putAfterMissIsLoad();
     }
 }

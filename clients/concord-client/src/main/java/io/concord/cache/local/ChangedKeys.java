@@ -159,8 +159,12 @@ final class ChangedKeys {
 
     /** Returns whether the last invalidation of this key was a put with another digest. */
     boolean hasOtherPut(int fingerprint, long digest) {
-        long ofLast = last(fingerprint).digest();
+        long ofLast = lastDigest(fingerprint);
         return ofLast != Slot.NO_DIGEST && ofLast != digest;
+    }
+
+    long lastDigest(int fingerprint) {
+        return last(fingerprint).digest();
     }
 
     void record(int fingerprint, long stamp, long digest) {

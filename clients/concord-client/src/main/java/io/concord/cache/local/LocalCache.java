@@ -35,6 +35,7 @@ public final class LocalCache implements NearCacheStatistics {
     private static final int EXPIRIES_PER_TICK_MAX = 4_096;
     private static final int OWN_CHANGES_MAX = 1_024;
 
+    final LocalMap values;
     final LongAdder hits = new LongAdder();
     final LongAdder staleHits = new LongAdder();
     final ChangedKeys changed = new ChangedKeys();
@@ -44,7 +45,7 @@ public final class LocalCache implements NearCacheStatistics {
     volatile @Nullable SubscriberLease lease;
 
     private final Namespace namespace;
-    private final LocalMap values;
+
     private final boolean refusesOvertaken;
 
     /** No load with a lower stamp is stored. All caches of a manager share it. */

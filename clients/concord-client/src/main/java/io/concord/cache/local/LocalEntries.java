@@ -77,7 +77,8 @@ public final class LocalEntries implements ResultStore {
         cluster.activity().problem("the instances evict each other with get and put; see the application's log");
         cache.warnOnce(
                 "loads a key again and again with get and put, and each put evicts it in the other instances",
-                reason + ". Load with @Cacheable or get(key, loader), or set values=shared for this cache");
+                reason
+                        + ". Load with @Cacheable or get(key, loader), or set put-after-miss=load or values=shared for this cache");
     }
 
     /** Returns false while the cluster is too old, so that the values are shared. */

@@ -168,7 +168,7 @@ final class LocalMap {
             return fingerprints;
         }
 
-        private long leftNanos(long nowNanos) {
+        long leftNanos(long nowNanos) {
             long left = endNanos - nowNanos;
             return canIdle ? Math.min(left, usedNanos - nowNanos + idleNanos) : left;
         }
@@ -210,8 +210,8 @@ final class LocalMap {
 
     /** Returns the entry, and counts that as a use. Returns null if it is absent or has expired. */
     @Nullable Entry get(Object key, long nowNanos) {
-        var entry = byKey.get(key);
-        if (entry == null || !entry.isLive(nowNanos) || (entry.isSpared && !confirm(entry))) {
+        var entry = peek(key, nowNanos);
+        if (entry == null) {
             return null;
         }
         entry.used();
@@ -219,6 +219,12 @@ final class LocalMap {
             entry.usedNanos = nowNanos;
         }
         return entry;
+    }
+
+    /** Like {@link #get}, but counts no use. */
+    @Nullable Entry peek(Object key, long nowNanos) {
+        var entry = byKey.get(key);
+        return entry == null || !entry.isLive(nowNanos) || (entry.isSpared && !confirm(entry)) ? null : entry;
     }
 
     private boolean confirm(Entry spared) {
@@ -321,6 +327,23 @@ final class LocalMap {
                     schedule(entry, entry.storedNanos);
                 }
             }
+        }
+    }
+
+    /** Sets the time that is left to the entry with this very value. A later use still restarts its time to idle. */
+    synchronized void expireIn(Object key, Object value, long leftNanos, long nowNanos) {
+        var entry = byKey.get(key);
+        if (entry == null || entry.removed || entry.value != value) {
+            return;
+        }
+        byExpiry.remove(entry);
+        if (entry.canIdle) {
+            entry.usedNanos = nowNanos + Math.min(leftNanos, entry.idleNanos) - entry.idleNanos;
+        } else {
+            entry.endNanos = nowNanos + Math.min(leftNanos, entry.storedNanos - nowNanos + maxAgeNanos);
+        }
+        if (entry.expires()) {
+            schedule(entry, nowNanos);
         }
     }
 

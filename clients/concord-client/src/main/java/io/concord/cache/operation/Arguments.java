@@ -8,11 +8,11 @@ import java.util.Set;
  * evade.
  */
 public record Arguments<K, V>(Class<K> keyType, Class<V> valueType) {
-    void key(K key) {
+    public void key(K key) {
         require(key, "key", keyType);
     }
 
-    void value(V value) {
+    public void value(V value) {
         require(value, "value", valueType);
     }
 

@@ -32,6 +32,21 @@ public record CacheWiring<K, V>(
         return new CacheWiring<>(arguments, other, expiry, loader, writer, lanes, statistics, delivered, timeout);
     }
 
+    /** Returns a copy without a loader and a writer, which counts only for operators. */
+    public CacheWiring<K, V> withoutIntegration() {
+        var activity = statistics.activity();
+        return new CacheWiring<>(
+                arguments,
+                store,
+                expiry,
+                new ReadThrough<>(null, false, activity),
+                new WriteThrough<>(null, lanes),
+                lanes,
+                new CacheStatistics(activity),
+                delivered,
+                timeout);
+    }
+
     /** Warns if the expiry policy sends every read to the cluster. */
     public void warnIfNearCacheIsUnused() {
         if (!store.near().isOff()

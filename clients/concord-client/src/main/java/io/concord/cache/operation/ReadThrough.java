@@ -4,6 +4,7 @@ import io.concord.cache.statistics.CacheActivity;
 import io.concord.core.model.Namespace;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,13 +48,20 @@ public record ReadThrough<K, V>(
         }
         long since = System.nanoTime();
         try {
-            return loader.load(key);
+            return loadUntimed(key);
+        } finally {
+            activity.loaded(since);
+        }
+    }
+
+    /** Like {@link #load}, for a caller that counts the load itself. */
+    public @Nullable V loadUntimed(K key) {
+        try {
+            return Objects.requireNonNull(loader).load(key);
         } catch (CacheLoaderException e) {
             throw e;
         } catch (RuntimeException e) {
             throw new CacheLoaderException("the loader failed for one key", e);
-        } finally {
-            activity.loaded(since);
         }
     }
 

@@ -23,7 +23,7 @@ public record WriteThrough<K, V>(@Nullable CacheWriter<? super K, ? super V> wri
      * @param done the keys that the writer accepted
      * @param failure why the writer did not accept the others; null if it accepted all
      */
-    record Result<K>(Set<K> done, @Nullable CacheWriterException failure) {}
+    public record Result<K>(Set<K> done, @Nullable CacheWriterException failure) {}
 
     public boolean isConfigured() {
         return writer != null;
@@ -37,7 +37,7 @@ public record WriteThrough<K, V>(@Nullable CacheWriter<? super K, ? super V> wri
         guarded(target -> target.delete(key));
     }
 
-    Result<K> writeAll(Map<? extends K, ? extends V> entries) {
+    public Result<K> writeAll(Map<? extends K, ? extends V> entries) {
         var left = new ArrayList<Cache.Entry<? extends K, ? extends V>>();
         entries.forEach((key, value) -> left.add(new PlainEntry<>(key, value)));
         var failure = left.isEmpty() ? null : failureOf(target -> writeAll(target, left));
@@ -48,7 +48,7 @@ public record WriteThrough<K, V>(@Nullable CacheWriter<? super K, ? super V> wri
         return new Result<>(done, failure);
     }
 
-    Result<K> deleteAll(Set<? extends K> keys) {
+    public Result<K> deleteAll(Set<? extends K> keys) {
         var left = new HashSet<K>(keys);
         var failure = left.isEmpty() ? null : failureOf(target -> target.deleteAll(left));
         var done = new HashSet<K>(keys);

@@ -26,7 +26,21 @@ public record CacheSetup(
         boolean sharesValues,
         int localEntriesMax,
         boolean isPrivate,
-        Optional<Duration> staleMaxAge) {
+        Optional<Duration> staleMaxAge,
+        boolean putAfterMissIsLoad) {
+    public CacheSetup withoutExpiry() {
+        return new CacheSetup(
+                new EternalExpiryPolicy(),
+                eviction,
+                evictableIfEmpty,
+                nearCache,
+                sharesValues,
+                localEntriesMax,
+                isPrivate,
+                staleMaxAge,
+                putAfterMissIsLoad);
+    }
+
     /** Returns whether the policy is the one of a configuration that sets none. */
     public static boolean isUnset(ExpiryPolicy policy) {
         return policy.getClass() == EternalExpiryPolicy.class;

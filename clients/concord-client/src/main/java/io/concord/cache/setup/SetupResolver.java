@@ -57,6 +57,10 @@ public final class SetupResolver {
         this.near = near;
     }
 
+    public String name() {
+        return name;
+    }
+
     /** Takes the creator's policy, or else the client's time to live: containers create caches without a policy. */
     public synchronized void createdWith(ExpiryPolicy policy, @Nullable Duration ofClient) {
         expiry = policy;
@@ -126,7 +130,8 @@ public final class SetupResolver {
                 ofCache(near.sharing()).orElse(false),
                 (int) Math.min(localMax, Integer.MAX_VALUE),
                 isPrivate(),
-                chosen(client.staleMaxAge(), staleMaxAgeOfFramework, Duration::parse));
+                chosen(client.staleMaxAge(), staleMaxAgeOfFramework, Duration::parse),
+                chosen(client.putAfterMiss(), Optional.empty(), "LOAD"::equals).orElse(false));
     }
 
     /** The keys of Hibernate's timestamps are the names of tables, and earlier clients must read them. */
@@ -138,6 +143,9 @@ public final class SetupResolver {
 
     /** Notes that cached methods store their keys and values in the cluster. */
     public void noteShared() {
+        if ("LOAD".equals(client.putAfterMiss().ofCaches().get(name))) {
+            ignored("put-after-miss=load", "its values are shared");
+        }
         if (isPrivate()) {
             ignored(
                     "contents=private",
@@ -198,14 +206,35 @@ public final class SetupResolver {
                 .or(() -> choice.ofAll().map(parser));
     }
 
-    /** Notes a call of JCache's own interface, which always uses the entries of the cluster. */
+    /**
+     * Returns whether the calls of JCache's own interface use local values. A default does not make a known cache of state local.
+     *
+     * @param createdByValue the choice of the cache's creator, which the client's setting overrides
+     * @throws UnsupportedOperationException if the cache is to be stored by reference, and no setting chooses its values
+     */
+    public boolean storesByReference(boolean createdByValue) {
+        if (ofCache(client.storeByValue()).orElse(createdByValue)) {
+            return false;
+        }
+        var key = "concord.client.caches." + name + ".values";
+        var place = chosen(client.values(), valuesOfFramework, Values::valueOf)
+                .orElseThrow(() -> new UnsupportedOperationException("cache '" + name
+                        + "' is to be stored by reference, but the entries of a cluster are stored by value. Set " + key
+                        + "=local if the application can load its values again, or " + key
+                        + "=shared if it holds state, such as sessions or counters"));
+        boolean isState = keepsEntries() || (isIrreplaceable() && !name.equals("default"));
+        return place == Values.LOCAL && (!isState || client.values().ofCaches().containsKey(name));
+    }
+
+    /** Notes a call of JCache's own interface that uses the entries of the cluster. */
     public void noteDirectUse() {
         if (!usedDirectly) {
             usedDirectly = true;
             if (isLocal()) {
                 warn("cache '" + name + "' is used through the JCache interface, where its values stay shared"
                         + (isPrivate() ? " and visible" : "")
-                        + ": values=local applies to Spring's caches, CDI's annotations and Hibernate");
+                        + ", because it is stored by value. If the application can load its values again, set concord.client.caches."
+                        + name + ".store-by-value=false");
             } else {
                 noteShared();
             }
@@ -259,6 +288,9 @@ public final class SetupResolver {
                     setup.localWeightMax() + " in each instance",
                     ofCache(client.maxBytes()).isPresent(),
                     false));
+        }
+        if (isLocal && setup.putAfterMissIsLoad()) {
+            all.add(described("put-after-miss", "load", false, false));
         }
         if (isLocal && setup.isPrivate()) {
             all.add(described(Setting.CONTENTS, "private", false, false));

@@ -22,10 +22,18 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
     private final LongAdder getNanos = new LongAdder();
     private final LongAdder putNanos = new LongAdder();
     private final LongAdder removeNanos = new LongAdder();
-    private final CacheActivity activity = new CacheActivity();
+    private final CacheActivity activity;
     private volatile LongSupplier evictions = () -> 0;
     private volatile long evictionsCleared;
     private volatile boolean enabled;
+
+    public CacheStatistics() {
+        this(new CacheActivity());
+    }
+
+    public CacheStatistics(CacheActivity activity) {
+        this.activity = activity;
+    }
 
     public CacheActivity activity() {
         return activity;
@@ -65,6 +73,13 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
         activity.add(Count.MISSES, 1);
         if (enabled) {
             misses.increment();
+        }
+    }
+
+    /** Counts a read for JSR-107 alone, without its time. The engine counts it for operators. */
+    public void localGet(boolean found) {
+        if (enabled) {
+            (found ? hits : misses).increment();
         }
     }
 

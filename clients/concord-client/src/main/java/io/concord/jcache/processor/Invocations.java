@@ -79,7 +79,7 @@ public record Invocations<K, V>(Call<K, V> call) {
             Key name, K key, EntryState<V> state, EntryProcessor<K, V, T> processor, Object[] arguments) {
         long stamp = call.stamp();
         var entry = new ProcessedEntry<>(key, state, call.wiring().loader());
-        var returned = call.wiring().lanes().busy(() -> new Returned<>(processed(processor, entry, arguments)));
+        var returned = call.wiring().lanes().busy(() -> new Returned<>(entry.process(processor, arguments)));
         var expiry = call.wiring().expiry();
         return switch (entry.effect()) {
             case NONE -> decision(Step.leave(), returned, state, 0);
@@ -113,17 +113,6 @@ public record Invocations<K, V>(Call<K, V> call) {
 
     private static <T> Decision<Net<T>> decision(Step step, Returned<T> returned, EntryState<?> state, int puts) {
         return new Decision<>(step, new Net<>(returned, state.isPresent(), puts, 0));
-    }
-
-    private static <K, V, T> @Nullable T processed(
-            EntryProcessor<K, V, T> processor, ProcessedEntry<K, V> entry, Object[] arguments) {
-        try {
-            return processor.process(entry, arguments);
-        } catch (EntryProcessorException e) {
-            throw e;
-        } catch (RuntimeException e) {
-            throw new EntryProcessorException(e);
-        }
     }
 
     private <T> OperationResult<Returned<T>> counted(OperationResult<Net<T>> done, long since) {

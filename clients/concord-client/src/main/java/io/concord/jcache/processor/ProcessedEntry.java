@@ -3,13 +3,15 @@ package io.concord.jcache.processor;
 import io.concord.cache.operation.EntryState;
 import io.concord.cache.operation.ReadThrough;
 import java.util.Objects;
+import javax.cache.processor.EntryProcessor;
+import javax.cache.processor.EntryProcessorException;
 import javax.cache.processor.MutableEntry;
 import org.jspecify.annotations.Nullable;
 
 /** The entry that a processor reads and changes. Only the net effect is stored, after the processor has returned. */
-final class ProcessedEntry<K, V> implements MutableEntry<K, V> {
+public final class ProcessedEntry<K, V> implements MutableEntry<K, V> {
     /** The net effect of the processor on the entry. */
-    enum Effect {
+    public enum Effect {
         NONE,
         READ,
         LOADED,
@@ -24,7 +26,7 @@ final class ProcessedEntry<K, V> implements MutableEntry<K, V> {
     private Effect effect = Effect.NONE;
     private boolean mayLoad;
 
-    ProcessedEntry(K key, EntryState<V> before, ReadThrough<K, V> loader) {
+    public ProcessedEntry(K key, EntryState<V> before, ReadThrough<K, V> loader) {
         this.key = key;
         this.before = before;
         this.loader = loader;
@@ -32,7 +34,18 @@ final class ProcessedEntry<K, V> implements MutableEntry<K, V> {
         this.mayLoad = loader.onMiss() && !before.isPresent();
     }
 
-    Effect effect() {
+    /** Runs a processor on this entry, and returns its result. */
+    public <T> @Nullable T process(EntryProcessor<K, V, T> processor, Object[] arguments) {
+        try {
+            return processor.process(this, arguments);
+        } catch (EntryProcessorException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new EntryProcessorException(e);
+        }
+    }
+
+    public Effect effect() {
         return effect;
     }
 

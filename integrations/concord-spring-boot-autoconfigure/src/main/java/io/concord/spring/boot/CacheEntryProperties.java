@@ -41,6 +41,7 @@ import org.springframework.util.unit.DataSize;
  *     method must have no side effects.
  * @param followDatabase Whether a change of a table evicts the results that were read from it. Needs concord-jdbc and local values.
  * @param staleMaxAge How long 'on-unavailable=stale' uses a value after it was last known to be current. By default, there is no limit.
+ * @param putAfterMiss Whether a direct put that follows a miss of a local value may be a 'change' (default), or is always a 'load'.
  */
 public record CacheEntryProperties(
         @Nullable Duration timeToLive,
@@ -60,11 +61,12 @@ public record CacheEntryProperties(
         @Nullable String contents,
         @Nullable Double verify,
         @Nullable Boolean followDatabase,
-        @Nullable Duration staleMaxAge) {
+        @Nullable Duration staleMaxAge,
+        @Nullable String putAfterMiss) {
     @ConstructorBinding
     public CacheEntryProperties {}
 
-    /** Creates settings that take {@code staleMaxAge} from the defaults. */
+    /** Creates settings that take {@code staleMaxAge} and {@code putAfterMiss} from the defaults. */
     public CacheEntryProperties(
             @Nullable Duration timeToLive,
             @Nullable String keyPrefix,
@@ -101,6 +103,7 @@ public record CacheEntryProperties(
                 contents,
                 verify,
                 followDatabase,
+                null,
                 null);
     }
 

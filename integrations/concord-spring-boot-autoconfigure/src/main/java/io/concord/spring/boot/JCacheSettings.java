@@ -23,7 +23,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
     private static final System.Logger LOG = System.getLogger(JCacheSettings.class.getName());
     private static final String BOOTS_MANAGER = "jCacheCacheManager";
     private static final Pattern OF_JCACHE = Pattern.compile(
-            ".*(timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|stalemaxage|contents|(?<!allownull)values)");
+            ".*(timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|stalemaxage|putaftermiss|contents|(?<!allownull)values)");
 
     private final Environment environment;
     private final BeanFactory beans;

@@ -10,13 +10,14 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 
-/** Gives the near cache settings, {@code values} and {@code contents} of {@link CacheEntryProperties} to the client, which checks and applies them. */
+/** Gives the near cache settings, {@code values}, {@code contents} and {@code put-after-miss} of {@link CacheEntryProperties} to the client, which checks and applies them. */
 final class NearCacheKeys {
     record Near(
             @Nullable String nearCache,
             @Nullable Boolean shareValues,
             @Nullable Values values,
-            @Nullable String contents) {}
+            @Nullable String contents,
+            @Nullable String putAfterMiss) {}
 
     private NearCacheKeys() {}
 
@@ -24,7 +25,7 @@ final class NearCacheKeys {
         var binder = CacheNames.binder(environment);
         var prefix = ConcordCacheProperties.PREFIX;
         // Also finds the environment variable, which overrides the defaults.
-        for (var name : List.of("values", "contents")) {
+        for (var name : List.of("values", "contents", "put-after-miss")) {
             binder.bind(ConcordClientProperties.PREFIX + "." + name, String.class)
                     .ifBound(value -> add(settings, name, value));
         }
@@ -38,6 +39,7 @@ final class NearCacheKeys {
             add(settings, "near-cache", near.nearCache());
             add(settings, "values", near.values());
             add(settings, "contents", near.contents());
+            add(settings, "put-after-miss", near.putAfterMiss());
         });
         binder.bind(prefix + ".caches", Bindable.mapOf(String.class, Near.class))
                 .orElseGet(Map::of)
@@ -46,6 +48,7 @@ final class NearCacheKeys {
                     add(settings, "caches." + name + ".share-values", near.shareValues());
                     add(settings, "caches." + name + ".values", near.values());
                     add(settings, "caches." + name + ".contents", near.contents());
+                    add(settings, "caches." + name + ".put-after-miss", near.putAfterMiss());
                 });
     }
 

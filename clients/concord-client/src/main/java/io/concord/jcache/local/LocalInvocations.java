@@ -1,0 +1,125 @@
+package io.concord.jcache.local;
+
+import io.concord.cache.operation.EntryState;
+import io.concord.cache.store.Stages;
+import io.concord.jcache.processor.ProcessedEntry;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import javax.cache.CacheException;
+import javax.cache.processor.EntryProcessor;
+import javax.cache.processor.EntryProcessorException;
+import javax.cache.processor.EntryProcessorResult;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs entry processors on local values, one at a time for each key. A processor may load, read or remove its entry. Other changes do not
+ * wait for its first run. If one of them overtakes it, the processor runs once more, and they wait for that run. Thread-safe.
+ */
+public final class LocalInvocations<K, V> {
+    private final LocalParts<K, V> cache;
+    private final LocalWrites<K, V> writes;
+    private final KeyLocks processors = new KeyLocks();
+
+    public LocalInvocations(LocalParts<K, V> cache) {
+        this.cache = cache;
+        this.writes = new LocalWrites<>(cache);
+    }
+
+    public <T> @Nullable T invoke(K key, EntryProcessor<K, V, T> processor, Object[] arguments) {
+        Supplier<LocalWrites.Started<T>> invocation = () -> {
+            var first = new Run<>(key, processor, arguments);
+            return cache.changes.holding(
+                    key, () -> (first.isOvertaken() ? new Run<>(key, processor, arguments) : first).apply());
+        };
+        // In an outage each caller loads, so a queue would only add up their times.
+        return writes.await(cache.policy.isOffline() ? invocation.get() : processors.holding(key, invocation));
+    }
+
+    /** Each key has its own result or failure. Keys whose result is null are left out. */
+    public <T> Map<K, EntryProcessorResult<T>> invokeAll(
+            Set<? extends K> keys, EntryProcessor<K, V, T> processor, Object[] arguments) {
+        var results = new HashMap<K, EntryProcessorResult<T>>();
+        for (K key : keys) {
+            try {
+                var result = invoke(key, processor, arguments);
+                if (result != null) {
+                    results.put(key, () -> result);
+                }
+            } catch (CacheException e) {
+                results.put(key, () -> {
+                    throw e instanceof EntryProcessorException known ? known : new EntryProcessorException(e);
+                });
+            }
+        }
+        return results;
+    }
+
+    /** One run of a processor, whose effect is not applied yet. */
+    private final class Run<T> {
+        private final K key;
+        private final @Nullable V before;
+        private final long stamp;
+        private final ProcessedEntry<K, V> entry;
+        private final @Nullable T result;
+
+        Run(K key, EntryProcessor<K, V, T> processor, Object[] arguments) {
+            this.key = key;
+            this.before = cache.peek(key);
+            this.stamp = cache.results.stamp();
+            this.entry = new ProcessedEntry<>(key, new EntryState<>(before, 0, 0), cache.wiring.loader());
+            this.result = entry.process(processor, arguments);
+        }
+
+        boolean isOvertaken() {
+            boolean changes =
+                    entry.effect() == ProcessedEntry.Effect.SET || entry.effect() == ProcessedEntry.Effect.REMOVED;
+            return changes
+                    && cache.contents.entries().isLeased()
+                    && (cache.contents.peek(key) != before || cache.contents.isEvictedSince(key, stamp));
+        }
+
+        LocalWrites.Started<T> apply() {
+            cache.wiring.statistics().localGet(before != null);
+            return new LocalWrites.Started<>(
+                    result,
+                    switch (entry.effect()) {
+                        case NONE -> before == null ? evictElsewhere() : Stages.DONE;
+                        case READ -> {
+                            cache.misses.hit(key);
+                            cache.access(key, entry.getValue());
+                            yield Stages.DONE;
+                        }
+                        case LOADED ->
+                            writes.store(key, entry.getValue(), stamp, true).write();
+                        case SET -> create();
+                        case REMOVED -> writes.delete(key);
+                    });
+        }
+
+        /** The processor might have removed the value that another instance has. It might also be the read before a load. */
+        private CompletionStage<?> evictElsewhere() {
+            cache.policy.await(cache.results.evict(key));
+            cache.misses.take(key);
+            cache.misses.missed(key, cache.results.stamp());
+            return Stages.DONE;
+        }
+
+        /** The processor may store a value that its thread has loaded before, so an earlier miss still counts. */
+        private CompletionStage<?> create() {
+            if (before != null) {
+                throw new EntryProcessorException(
+                        "an entry processor may not change a local value, because each instance has its own; call put or remove. "
+                                + cache.warnings.remedy);
+            }
+            cache.misses.missed(key, stamp);
+            if (cache.wiring.loader().onMiss()) {
+                // The loader loads, so this value is a change.
+                cache.misses.hit(key);
+            }
+            return writes.write(key, entry.getValue());
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.concord.jcache.local;
+
+import io.concord.cache.CacheEngine;
+import io.concord.cache.ResultParts;
+import io.concord.cache.ResultState;
+import io.concord.cache.internal.DirectMisses;
+import io.concord.cache.internal.LeaseWait;
+import io.concord.cache.local.LocalContents;
+import io.concord.cache.operation.CacheWiring;
+import io.concord.cache.operation.Call;
+import io.concord.cache.operation.NearReads;
+import io.concord.cache.setup.SetupResolver;
+import io.concord.cache.store.Stages;
+import io.concord.jcache.api.CachedResults;
+import io.concord.jcache.api.Outage;
+import io.concord.jcache.api.Values;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The engine of one local cache, and the state that its reads and writes share. The engine gets neither the loader, the writer nor the
+ * statistics of JSR-107, because JCache has its own rules for them.
+ */
+public final class LocalParts<K, V> {
+    private static final int STRIPES = 64;
+
+    final CacheWiring<K, V> wiring;
+    final LocalPolicy policy;
+    final CachedResults results;
+    final LocalContents contents;
+    final LocalExpiry expiry;
+    final StateWarnings warnings;
+    final boolean putAfterMissIsLoad;
+    final DirectMisses misses = new DirectMisses();
+    final KeyLocks changes = new KeyLocks();
+    private final ResultState state;
+    private final Object[] stripes = Stream.generate(Object::new).limit(STRIPES).toArray();
+
+    /** The steps of {@code background} must run on the threads of the manager. */
+    // Justification: each operation checks the types of its key and value.
+    @SuppressWarnings("unchecked")
+    public LocalParts(CacheEngine engine, SetupResolver settings, Call<K, V> background, Outage outage) {
+        this.wiring = background.wiring();
+        this.policy =
+                new LocalPolicy(settings.name(), settings.mode(Optional.of(Values.LOCAL), Optional.empty()), outage);
+        var setup = settings.current();
+        var plain = (CacheWiring<Object, Object>) wiring.withoutIntegration();
+        boolean isStandard = wiring.expiry().isFixed();
+        this.results = engine.results(
+                policy,
+                new Call<>(plain, background.where()),
+                new NearReads<>(plain, false),
+                isStandard ? setup : setup.withoutExpiry());
+        this.state = ResultParts.of(results).state();
+        this.contents =
+                new LocalContents(Objects.requireNonNull(ResultParts.of(results).local()));
+        this.expiry = new LocalExpiry(wiring.expiry(), contents, isStandard);
+        this.warnings = new StateWarnings(settings.name(), contents);
+        this.putAfterMissIsLoad = setup.putAfterMissIsLoad();
+    }
+
+    /** A put holds this monitor between dropping the old value and storing the new one, so that a read does not miss both. */
+    Object monitorOf(Object key) {
+        return stripes[Math.floorMod(key.hashCode(), STRIPES)];
+    }
+
+    /** Returns the valid value. Except in an outage, this counts neither as a read nor as an access. */
+    @Nullable V peek(K key) {
+        if (!contents.entries().isLeased() && !policy.isOffline() && results.isLocal()) {
+            policy.await(state.outage.limit(contents.entries().whenValid(), false));
+        }
+        if (!contents.entries().isLeased() || !state.isApplied()) {
+            return typed(results.get(key));
+        }
+        synchronized (monitorOf(key)) {
+            return typed(contents.peek(key));
+        }
+    }
+
+    /** Restarts the time to idle of a value from {@link #peek}. */
+    void access(K key, V value) {
+        contents.entries().find(key);
+        expiry.accessed(key, value);
+    }
+
+    /** Returns the stamp for work that begins now, and follows no read. */
+    long stamp() {
+        policy.await(((LeaseWait) results).whenReadyOrLate());
+        return results.stamp();
+    }
+
+    @SuppressWarnings("unchecked") // Like the constructor.
+    @Nullable V typed(@Nullable Object value) {
+        return (V) value;
+    }
+
+    @SuppressWarnings("unchecked") // Like the constructor.
+    List<K> keys() {
+        return (List<K>) contents.keys();
+    }
+
+    /** Sends the evictions that an outage has delayed. */
+    public void flush() {
+        policy.awaitLast(Stages.of(() -> results.flush().thenApply(done -> true)));
+    }
+}

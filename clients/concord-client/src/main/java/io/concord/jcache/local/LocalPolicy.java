@@ -1,0 +1,64 @@
+package io.concord.jcache.local;
+
+import io.concord.cache.internal.OutagePolicy;
+import io.concord.jcache.api.Outage;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.UndecodableException;
+import io.concord.jcache.api.UnsupportedKeyException;
+import io.concord.spi.Failures;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Decides which failures reach the caller of a local cache. JCache knows no transactions. */
+final class LocalPolicy extends OutagePolicy {
+    private static final System.Logger LOG = System.getLogger(LocalPolicy.class.getName());
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    LocalPolicy(String name, ResultMode mode, Outage outage) {
+        super(name, mode, outage);
+    }
+
+    @Override
+    public boolean isMiss(Throwable failure) {
+        return failure instanceof UnsupportedKeyException
+                || failure instanceof UndecodableException
+                || isToleratedOutage(failure);
+    }
+
+    @Override
+    public void notStored(Throwable failure) {
+        if (!isMiss(failure) && !hasWarned.getAndSet(true)) {
+            LOG.log(System.Logger.Level.WARNING, "cache '" + name + "': a loaded value is not cached", failure);
+        }
+    }
+
+    /** Waits for a write, also on an interrupted thread. The engine resends a write that an outage has stopped. */
+    void await(CompletionStage<?> write) {
+        var future = write.toCompletableFuture();
+        if (!future.isDone() && isOffline()) {
+            return;
+        }
+        try {
+            future.join();
+        } catch (CompletionException e) {
+            var cause = Failures.cause(e);
+            if (!isMiss(cause)) {
+                throw cause instanceof RuntimeException known ? known : e;
+            }
+        }
+    }
+
+    /** Waits for the last evictions before the cache closes. Never throws. */
+    void awaitLast(CompletionStage<?> evictions) {
+        try {
+            evictions.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Some evictions did not reach the cluster before the stop; clear the cache '" + name + "'",
+                    e.getCause());
+        }
+    }
+}

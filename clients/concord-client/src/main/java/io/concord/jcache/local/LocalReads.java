@@ -1,0 +1,173 @@
+package io.concord.jcache.local;
+
+import io.concord.cache.internal.LocalHits;
+import io.concord.cache.operation.PlainEntry;
+import io.concord.cache.operation.ReadThrough;
+import io.concord.cache.statistics.CacheStatistics;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.cache.Cache;
+import org.jspecify.annotations.Nullable;
+
+/** Reads local values, and loads the missing ones if the cache reads through. A load sends no message. Thread-safe. */
+public final class LocalReads<K, V> {
+    private final LocalParts<K, V> cache;
+    private final LocalHits hits;
+    private final CacheStatistics statistics;
+    private final ReadThrough<K, V> loader;
+    private final boolean readsThrough;
+
+    /** Tells all callers of a shared load that the loader has no value. */
+    private static final class NoValue extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NoValue() {
+            super(null, null, false, false);
+        }
+    }
+
+    public LocalReads(LocalParts<K, V> cache) {
+        this.cache = cache;
+        this.hits = Objects.requireNonNull(((LocalHits.Source) cache.results).localHits());
+        this.statistics = cache.wiring.statistics();
+        this.loader = cache.wiring.loader();
+        this.readsThrough = loader.onMiss() && loader.isConfigured();
+    }
+
+    public @Nullable V get(K key) {
+        var value = hits.find(key);
+        return value != null ? hit(key, value) : readOrLoad(key);
+    }
+
+    private @Nullable V hit(K key, Object value) {
+        statistics.localHit();
+        cache.expiry.accessed(key, value);
+        cache.warnings.hit(key);
+        if (cache.putAfterMissIsLoad) {
+            cache.misses.hit(key);
+        }
+        return cache.typed(value);
+    }
+
+    private @Nullable V readOrLoad(K key) {
+        cache.wiring.arguments().key(key);
+        if (readsThrough) {
+            return readThrough(key);
+        }
+        var value = read(key);
+        if (value == null) {
+            cache.misses.missed(key, cache.results.stamp());
+        }
+        return value;
+    }
+
+    private @Nullable V read(K key) {
+        var value = afterPut(key);
+        value = value != null ? value : cache.results.get(key);
+        if (value == null) {
+            statistics.localGet(false);
+            return null;
+        }
+        return hit(key, value);
+    }
+
+    private @Nullable Object afterPut(K key) {
+        synchronized (cache.monitorOf(key)) {
+            return hits.find(key);
+        }
+    }
+
+    private @Nullable V readThrough(K key) {
+        var hasLoaded = new AtomicBoolean();
+        var value = afterPut(key);
+        try {
+            value = value != null
+                    ? value
+                    : cache.results.get(key, () -> {
+                        hasLoaded.set(true);
+                        return Optional.ofNullable(loader.loadUntimed(key)).orElseThrow(NoValue::new);
+                    });
+        } catch (NoValue e) {
+            statistics.localGet(false);
+            return null;
+        }
+        if (!hasLoaded.get()) {
+            return hit(key, value);
+        }
+        statistics.localGet(false);
+        cache.expiry.loaded(key, value);
+        return cache.typed(value);
+    }
+
+    public Map<K, V> getAll(Set<? extends K> keys) {
+        var found = new HashMap<K, V>();
+        var missing = new LinkedHashSet<K>();
+        for (K key : keys) {
+            var value = read(key);
+            if (value == null) {
+                missing.add(key);
+            } else {
+                found.put(key, value);
+            }
+        }
+        if (readsThrough) {
+            found.putAll(new LocalWrites<>(cache).load(missing, false));
+        } else if (!missing.isEmpty()) {
+            cache.misses.missedAll(missing, cache.results.stamp());
+        }
+        return found;
+    }
+
+    public boolean containsKey(K key) {
+        boolean isPresent = cache.peek(key) != null;
+        if (isPresent) {
+            cache.misses.hit(key);
+        } else {
+            cache.misses.missed(key, cache.results.stamp());
+        }
+        return isPresent;
+    }
+
+    /** Takes the keys now, and each value when the iterator reaches it. */
+    public Iterator<Cache.Entry<K, V>> iterator(Consumer<K> remove) {
+        cache.warnings.iterated();
+        var entries = cache.keys().stream()
+                .<Cache.Entry<K, V>>flatMap(
+                        key -> Stream.ofNullable(cache.peek(key)).map(value -> new PlainEntry<>(key, value)))
+                .iterator();
+        return new Iterator<>() {
+            private @Nullable K removable;
+
+            @Override
+            public boolean hasNext() {
+                return entries.hasNext();
+            }
+
+            @Override
+            public Cache.Entry<K, V> next() {
+                var entry = entries.next();
+                statistics.localHit();
+                cache.access(entry.getKey(), entry.getValue());
+                removable = entry.getKey();
+                return entry;
+            }
+
+            @Override
+            public void remove() {
+                if (removable == null) {
+                    throw new IllegalStateException("call next() before each remove()");
+                }
+                remove.accept(removable);
+                removable = null;
+            }
+        };
+    }
+}

@@ -1,0 +1,240 @@
+package io.concord.jcache.local;
+
+import io.concord.cache.operation.WriteThrough;
+import io.concord.cache.store.Stages;
+import io.concord.jcache.api.ConcordCacheException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes local values. A change starts under the lock of its key, and waits for the other instances without it. The value of a put is
+ * stored only if its key has not changed since the thread's miss, or since the call of the writer.
+ */
+public record LocalWrites<K, V>(LocalParts<K, V> cache) {
+    /** Keeps a bulk operation from filling the queue of the connection. */
+    private static final int WINDOW = 256;
+
+    /** The stamp of a put that follows no miss and no writer. */
+    private static final long UNCHECKED = Long.MAX_VALUE;
+
+    /** The answer of an operation, and the write that its caller must wait for. */
+    record Started<R>(@Nullable R answer, CompletionStage<?> write) {}
+
+    public void put(K key, V value) {
+        cache.policy.await(cache.changes.holding(key, () -> write(key, value)));
+    }
+
+    public @Nullable V getAndPut(K key, V value) {
+        return decide(key, before -> new Started<>(before.orElse(null), write(key, value)));
+    }
+
+    public boolean putIfAbsent(K key, V value) {
+        return decide(key, before -> {
+                    if (!cache.misses.has(key)) {
+                        cache.warnings.compared();
+                    }
+                    if (before.isPresent()) {
+                        cache.misses.take(key);
+                    }
+                    return new Started<>(before.orElse(null), before.isEmpty() ? write(key, value) : Stages.DONE);
+                })
+                == null;
+    }
+
+    /** Evicts the key if this instance has no value, because other instances may have one. */
+    public @Nullable V getAndReplace(K key, V value) {
+        return decide(
+                key, before -> new Started<>(before.orElse(null), before.isPresent() ? write(key, value) : evict(key)));
+    }
+
+    public boolean replace(K key, V expected, V value) {
+        cache.warnings.compared();
+        return changeIfEqual(key, expected, () -> write(key, value));
+    }
+
+    public boolean remove(K key, V expected) {
+        return changeIfEqual(key, expected, () -> delete(key));
+    }
+
+    private boolean changeIfEqual(K key, V expected, Supplier<CompletionStage<?>> change) {
+        return Boolean.TRUE.equals(decide(key, before -> {
+            if (before.filter(expected::equals).isPresent()) {
+                return new Started<>(true, change.get());
+            }
+            before.ifPresent(other -> cache.access(key, other));
+            return new Started<>(false, before.isEmpty() ? evict(key) : Stages.DONE);
+        }));
+    }
+
+    public @Nullable V getAndRemove(K key) {
+        return decide(key, before -> new Started<>(before.orElse(null), delete(key)));
+    }
+
+    public boolean remove(K key) {
+        return Boolean.TRUE.equals(await(
+                cache.changes.holding(key, () -> new Started<>(cache.contents.peek(key) != null, delete(key)))));
+    }
+
+    /** If the read fails in an outage, the engine still remembers the eviction. */
+    private <R> @Nullable R decide(K key, Function<Optional<V>, Started<R>> decision) {
+        return await(cache.changes.holding(key, () -> {
+            Optional<V> before;
+            try {
+                before = Optional.ofNullable(cache.peek(key));
+            } catch (ConcordCacheException e) {
+                evict(key);
+                throw e;
+            }
+            cache.wiring.statistics().localGet(before.isPresent());
+            return decision.apply(before);
+        }));
+    }
+
+    <R> @Nullable R await(Started<R> started) {
+        cache.policy.await(started.write());
+        return started.answer();
+    }
+
+    /** If the writer fails for some entries, stores only the others, and then throws its exception. */
+    public void putAll(Map<? extends K, ? extends V> entries) {
+        long stamp = stampBeforeWriter();
+        var written = cache.wiring.writer().writeAll(entries);
+        changeAll(written, key -> startPut(key, Objects.requireNonNull(entries.get(key)), stamp));
+    }
+
+    public void removeAll(Set<? extends K> keys) {
+        changeAll(cache.wiring.writer().deleteAll(keys), this::startRemoval);
+    }
+
+    /** The writer gets the keys that this instance has, and all instances drop all values. */
+    public void removeAll() {
+        long since = System.nanoTime();
+        var deleted = cache.wiring.writer().deleteAll(new HashSet<>(cache.keys()));
+        if (deleted.failure() == null) {
+            clear();
+            cache.wiring.statistics().removals(deleted.done().size(), since);
+        } else {
+            changeAll(deleted, this::startRemoval);
+        }
+    }
+
+    public void clear() {
+        cache.misses.forget();
+        cache.policy.await(cache.results.clear());
+    }
+
+    private void changeAll(WriteThrough.Result<K> written, Function<K, CompletionStage<?>> change) {
+        each(written.done(), key -> cache.changes.holding(key, () -> change.apply(key)));
+        if (written.failure() != null) {
+            throw written.failure();
+        }
+    }
+
+    /** Starts the writes of all keys even after a failure, so that no old value stays. */
+    private void each(Set<K> keys, Function<K, CompletionStage<?>> write) {
+        var all = List.copyOf(keys);
+        var windows = new ArrayList<CompletableFuture<?>>();
+        for (int from = 0; from < all.size(); from += WINDOW) {
+            var window = Stages.all(all.subList(from, Math.min(all.size(), from + WINDOW)), write);
+            cache.policy.await(window.handle((done, failure) -> true));
+            windows.add(window);
+        }
+        windows.forEach(cache.policy::await);
+    }
+
+    public void loadAll(Set<K> keys, boolean replacing) {
+        load(keys.stream().filter(key -> cache.peek(key) == null || replacing).collect(Collectors.toSet()), replacing);
+    }
+
+    /**
+     * Loads keys that the caller has just read, and returns their values.
+     *
+     * @param replacing whether the values replace those of all instances
+     */
+    Map<K, V> load(Set<K> keys, boolean replacing) {
+        long stamp = cache.results.stamp();
+        var loaded = new HashMap<>(cache.wiring.loader().loadAll(keys));
+        loaded.keySet().retainAll(keys);
+        each(
+                loaded.keySet(),
+                key -> store(key, Objects.requireNonNull(loaded.get(key)), stamp, !replacing)
+                        .write());
+        return loaded;
+    }
+
+    private long stampBeforeWriter() {
+        return cache.wiring.writer().isConfigured() ? cache.stamp() : UNCHECKED;
+    }
+
+    CompletionStage<?> write(K key, V value) {
+        long stamp = stampBeforeWriter();
+        cache.wiring.writer().write(key, value);
+        return startPut(key, value, stamp);
+    }
+
+    /** After a writer, the value is in the database. So the put is a change, whatever the thread has read before. */
+    private CompletionStage<?> startPut(K key, V value, long stampOfWriter) {
+        var miss = cache.misses.take(key);
+        cache.warnings.stored(value);
+        if (miss == null && cache.contents.peek(key) != null) {
+            cache.warnings.replaced(key);
+        }
+        var stored = miss == null || stampOfWriter != UNCHECKED
+                ? store(key, value, stampOfWriter, false)
+                : store(key, value, miss.stamp(), cache.putAfterMissIsLoad && miss.precedesLoad());
+        if (Boolean.TRUE.equals(stored.answer())) {
+            cache.wiring.statistics().localPut();
+        }
+        return stored.write();
+    }
+
+    /** Answers false for a new entry that expires at once. */
+    Started<Boolean> store(K key, V value, long stamp, boolean isLoad) {
+        boolean isUpdate = !isLoad && cache.contents.peek(key) != null;
+        var setExpiry = cache.expiry.beforeStoring(key, value, isUpdate);
+        if (setExpiry == null) {
+            return new Started<>(isUpdate, isLoad ? Stages.DONE : evict(key));
+        }
+        var write = (isLoad ? cache.results.fill(key, value, stamp) : change(key, value, stamp)).toCompletableFuture();
+        boolean isDone = write.isDone();
+        setExpiry.run();
+        // Without a lease, or through the Raft log, the engine stores the value only at the end.
+        return new Started<>(true, isDone ? write : write.whenComplete((done, failure) -> setExpiry.run()));
+    }
+
+    private CompletionStage<?> change(K key, V value, long stamp) {
+        // With evictable=false, a direct put would ignore its stamp.
+        var puts = cache.results.keepsEntries() ? cache.results : cache.results.forDirectPuts();
+        synchronized (cache.monitorOf(key)) {
+            return stamp == UNCHECKED ? puts.put(key, value, Set.of()) : puts.fillOrEvict(key, value, stamp);
+        }
+    }
+
+    CompletionStage<?> delete(K key) {
+        cache.wiring.writer().delete(key);
+        return startRemoval(key);
+    }
+
+    private CompletionStage<?> startRemoval(K key) {
+        long since = System.nanoTime();
+        int count = cache.contents.peek(key) == null ? 0 : 1;
+        return evict(key).thenRun(() -> cache.wiring.statistics().removals(count, since));
+    }
+
+    CompletionStage<?> evict(K key) {
+        cache.misses.take(key);
+        return cache.results.evict(key);
+    }
+}

@@ -1,0 +1,89 @@
+package io.concord.jcache.local;
+
+import io.concord.cache.local.LocalContents;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** Warns once if the application uses a local cache like a store of state, for example for a counter. Thread-safe. */
+final class StateWarnings {
+    private static final int UPDATES_MAX = 3;
+    private static final int KEYS_MAX = 1024;
+    private static final long WATCHED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The end of each message. */
+    final String remedy;
+
+    private final LocalContents contents;
+
+    /** Counts the updates of the last minute, by the hash codes of their keys. */
+    private final Map<Integer, Integer> updates = new HashMap<>();
+
+    /** The hash code of each thread's last hit. Null until a put replaces a value, so that most caches pay nothing. */
+    private volatile @Nullable ThreadLocal<long[]> lastHit;
+
+    private long sinceNanos = System.nanoTime();
+
+    StateWarnings(String cache, LocalContents contents) {
+        this.contents = contents;
+        this.remedy = "If the cache holds state, such as counters, locks or sessions, set concord.client.caches."
+                + cache + ".values=shared";
+    }
+
+    void hit(Object key) {
+        var hits = lastHit;
+        if (hits != null) {
+            hits.get()[0] = key.hashCode();
+        }
+    }
+
+    void stored(Object value) {
+        if (value instanceof AtomicInteger || value instanceof AtomicLong || value instanceof LongAdder) {
+            warnOfCounter();
+        }
+    }
+
+    /** Notes a put over a present value. It is an update if the thread has just read that value. */
+    synchronized void replaced(Object key) {
+        var hits = lastHit;
+        if (hits == null) {
+            lastHit = ThreadLocal.withInitial(() -> new long[] {Long.MIN_VALUE});
+        } else if (hits.get()[0] == key.hashCode()) {
+            hits.remove();
+            countUpdate(key);
+        }
+    }
+
+    private void countUpdate(Object key) {
+        if (updates.size() >= KEYS_MAX || System.nanoTime() - sinceNanos > WATCHED_NANOS) {
+            updates.clear();
+            sinceNanos = System.nanoTime();
+        }
+        if (updates.merge(key.hashCode(), 1, Integer::sum) == UPDATES_MAX) {
+            warnOfCounter();
+        }
+    }
+
+    private void warnOfCounter() {
+        contents.warnOnce(
+                "has local values, but is used like a counter",
+                "each instance has its own value, and a put erases the values of the other instances. " + remedy);
+    }
+
+    void compared() {
+        contents.warnOnce(
+                "has local values, so putIfAbsent and replace are atomic only within each instance",
+                "two instances can both succeed. " + remedy);
+    }
+
+    void iterated() {
+        contents.warnOnce(
+                "has local values, so its iterator finds only the entries of this instance",
+                "a loop that removes entries misses the keys that only other instances have; call clear instead. "
+                        + remedy);
+    }
+}
