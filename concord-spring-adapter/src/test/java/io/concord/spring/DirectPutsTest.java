@@ -101,6 +101,22 @@ class DirectPutsTest {
     }
 
     @Test
+    void a_declared_load_evicts_nothing_and_undoes_no_eviction() {
+        var caches = Stream.generate(() -> instances.start().cache("loaded"))
+                .limit(2)
+                .toList();
+        for (int request = 0; request < 10; request++) {
+            load(caches.get(request % 2), "alice", UUID::randomUUID);
+        }
+        assertThat(loads).hasValue(2);
+
+        caches.get(0).put("alice", "changed");
+        load(caches.get(1), "alice", () -> caches.get(0).evictIfPresent("alice"));
+
+        assertThat(caches).allMatch(cache -> cache.get("alice") == null);
+    }
+
+    @Test
     void a_change_after_a_miss_evicts() {
         load(other, "alice", () -> new User("reader"));
 

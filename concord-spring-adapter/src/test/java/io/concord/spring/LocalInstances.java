@@ -51,6 +51,7 @@ final class LocalInstances implements AutoCloseable {
         properties.setProperty("concord.client.token", store.token());
         properties.setProperty("concord.client.timeout-millis", String.valueOf(timeoutMillis));
         properties.setProperty("concord.client.caches.secret*.contents", "private");
+        properties.setProperty("concord.client.caches.loaded.put-after-miss", "load");
         var context = new AnnotationConfigApplicationContext();
         contexts.add(context);
         context.register(Caching.class, NoResources.class);

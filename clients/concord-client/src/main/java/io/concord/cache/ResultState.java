@@ -156,7 +156,11 @@ public final class ResultState implements OwnWrites {
 
     /** Runs the write of a loaded value. Its failure goes only to the policy. */
     CompletionStage<FillResult> fill(Scope entry, Supplier<CompletionStage<FillResult>> write) {
-        var ended = track(entry, Stages.of(write)).handle((filled, failure) -> {
+        var started = Stages.of(write);
+        if (started.isDone() && !started.isCompletedExceptionally() && unstored.isEmpty()) {
+            return started;
+        }
+        var ended = track(entry, started).handle((filled, failure) -> {
             if (failure == null || Stages.isOutage(failure)) {
                 unstored.remove(entry);
             } else if (unstored.add(entry) && unstored.size() > UNSTORED_MAX) {

@@ -166,7 +166,26 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     @Override
     public Object get(Object key, Supplier<Object> loader) {
         var hit = readFromMemory(key, null);
-        return hit != null ? hit : awaitLoad(key, loader);
+        return hit != null ? hit : loadAfterMiss(key, loader);
+    }
+
+    private Object loadAfterMiss(Object key, Supplier<Object> loader) {
+        var values = values();
+        boolean needsNoWait =
+                isLocal() && state().store.isLeased() && state().isApplied() && !ResultCall.hasPrivateState(call);
+        var loaded = needsNoWait
+                ? cache.loads().loadAlone(call, values.slot(key, steps(), call), () -> timed(loader))
+                : null;
+        return loaded != null ? loaded : awaitLoad(key, loader);
+    }
+
+    private Object timed(Supplier<Object> loader) {
+        long since = System.nanoTime();
+        try {
+            return loader.get();
+        } finally {
+            countLoad(since);
+        }
     }
 
     private Object awaitLoad(Object key, Supplier<Object> loader) {

@@ -99,6 +99,37 @@ public final class SharedLoads {
         });
     }
 
+    /**
+     * The short way of {@link #readOrLoad} for a local value that needs no wait: most of that method's time goes into its stages.
+     * Returns null if another caller loads the key, or has just loaded it.
+     */
+    @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader) {
+        var origin = new ResultCall(state, new CallContext.Fixed(context, context.transaction()));
+        var load = new Load(origin);
+        load.thread = Thread.currentThread();
+        var identity = slot.identity();
+        if (underWay.computeIfAbsent(identity, free -> slot.isInMemory() ? null : load) != load) {
+            return null;
+        }
+        Object value;
+        try {
+            value = loader.get();
+            origin.awaitedFill(slot, value, load.missStamp);
+        } catch (Throwable e) {
+            end(identity, load).completeExceptionally(e);
+            throw e;
+        }
+        end(identity, load).complete(new Loaded(value, load.beganAt));
+        return value;
+    }
+
+    private CompletableFuture<Loaded> end(Object identity, Load load) {
+        store.count(false, load.beganNanos);
+        clock.incrementAndGet();
+        underWay.remove(identity, load);
+        return load.result;
+    }
+
     /** Keeps the loads under way from storing their values, and later calls from joining them. */
     private void overtake(Scope scope) {
         for (var entry : scope instanceof Scope.One one ? identities(one) : underWay.keySet()) {

@@ -98,9 +98,7 @@ final class LocalJCache<K, V> extends ClusteredCache<K, V> {
 
     @Override
     public void loadAll(Set<? extends K> keys, boolean replacing, @Nullable CompletionListener listener) {
-        var writes = checkedAll(keys).writes();
-        var wanted = Set.<K>copyOf(keys);
-        open.loader().start(() -> writes.loadAll(wanted, replacing), listener);
+        open.loader().start(checkedAll(keys).writes().loading(Set.copyOf(keys), replacing), listener);
     }
 
     @Override

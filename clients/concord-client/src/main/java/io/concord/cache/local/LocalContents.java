@@ -17,8 +17,13 @@ public record LocalContents(LocalEntries entries) {
 
     /** Returns an action that gives the key's next value the expiry of its present value. It does nothing if there is none. */
     public Runnable keepExpiry(Object key, Object next) {
-        var present = entries.cache.values.peek(key, entries.clock());
-        return present == null ? () -> {} : () -> expireIn(key, next, present.leftNanos(entries.clock()));
+        long now = entries.clock();
+        var present = entries.cache.values.peek(key, now);
+        if (present == null) {
+            return () -> {};
+        }
+        long end = now + present.leftNanos(now);
+        return () -> expireIn(key, next, end - entries.clock());
     }
 
     /** Sets the time that is left to this very value; {@link Long#MAX_VALUE} for no expiry. */

@@ -104,6 +104,8 @@ public final class LocalInvocations<K, V> {
             cache.policy.await(cache.results.evict(key));
             cache.misses.take(key);
             cache.misses.missed(key, cache.results.stamp());
+            // The next put may just as well be a change, so it must evict.
+            cache.misses.hit(key);
             return Stages.DONE;
         }
 
@@ -115,10 +117,7 @@ public final class LocalInvocations<K, V> {
                                 + cache.warnings.remedy);
             }
             cache.misses.missed(key, stamp);
-            if (cache.wiring.loader().onMiss()) {
-                // The loader loads, so this value is a change.
-                cache.misses.hit(key);
-            }
+
             return writes.write(key, entry.getValue());
         }
     }

@@ -33,6 +33,7 @@ public final class LocalParts<K, V> {
     final LocalContents contents;
     final LocalExpiry expiry;
     final StateWarnings warnings;
+    final boolean readsThrough;
     final boolean putAfterMissIsLoad;
     final DirectMisses misses = new DirectMisses();
     final KeyLocks changes = new KeyLocks();
@@ -59,7 +60,9 @@ public final class LocalParts<K, V> {
                 new LocalContents(Objects.requireNonNull(ResultParts.of(results).local()));
         this.expiry = new LocalExpiry(wiring.expiry(), contents, isStandard);
         this.warnings = new StateWarnings(settings.name(), contents);
-        this.putAfterMissIsLoad = setup.putAfterMissIsLoad();
+        this.readsThrough = wiring.loader().onMiss() && wiring.loader().isConfigured();
+        // If the loader makes the loads, each put is a change.
+        this.putAfterMissIsLoad = setup.putAfterMissIsLoad() && !readsThrough;
     }
 
     /** A put holds this monitor between dropping the old value and storing the new one, so that a read does not miss both. */
@@ -69,15 +72,21 @@ public final class LocalParts<K, V> {
 
     /** Returns the valid value. Except in an outage, this counts neither as a read nor as an access. */
     @Nullable V peek(K key) {
-        if (!contents.entries().isLeased() && !policy.isOffline() && results.isLocal()) {
-            policy.await(state.outage.limit(contents.entries().whenValid(), false));
-        }
-        if (!contents.entries().isLeased() || !state.isApplied()) {
+        if (!(contents.entries().isLeased() || catchesUp()) || !state.isApplied()) {
             return typed(results.get(key));
         }
         synchronized (monitorOf(key)) {
             return typed(contents.peek(key));
         }
+    }
+
+    private boolean catchesUp() {
+        if (policy.isOffline() || !results.isLocal()) {
+            return false;
+        }
+        var valid = state.outage.limit(contents.entries().whenValid(), false).toCompletableFuture();
+        policy.await(valid);
+        return valid.exceptionally(tolerated -> false).getNow(false);
     }
 
     /** Restarts the time to idle of a value from {@link #peek}. */

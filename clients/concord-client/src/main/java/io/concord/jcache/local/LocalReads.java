@@ -23,7 +23,6 @@ public final class LocalReads<K, V> {
     private final LocalHits hits;
     private final CacheStatistics statistics;
     private final ReadThrough<K, V> loader;
-    private final boolean readsThrough;
 
     /** Tells all callers of a shared load that the loader has no value. */
     private static final class NoValue extends RuntimeException {
@@ -39,7 +38,6 @@ public final class LocalReads<K, V> {
         this.hits = Objects.requireNonNull(((LocalHits.Source) cache.results).localHits());
         this.statistics = cache.wiring.statistics();
         this.loader = cache.wiring.loader();
-        this.readsThrough = loader.onMiss() && loader.isConfigured();
     }
 
     public @Nullable V get(K key) {
@@ -59,7 +57,7 @@ public final class LocalReads<K, V> {
 
     private @Nullable V readOrLoad(K key) {
         cache.wiring.arguments().key(key);
-        if (readsThrough) {
+        if (cache.readsThrough) {
             return readThrough(key);
         }
         var value = read(key);
@@ -118,7 +116,7 @@ public final class LocalReads<K, V> {
                 found.put(key, value);
             }
         }
-        if (readsThrough) {
+        if (cache.readsThrough) {
             found.putAll(new LocalWrites<>(cache).load(missing, false));
         } else if (!missing.isEmpty()) {
             cache.misses.missedAll(missing, cache.results.stamp());

@@ -154,23 +154,31 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
         windows.forEach(cache.policy::await);
     }
 
-    public void loadAll(Set<K> keys, boolean replacing) {
-        load(keys.stream().filter(key -> cache.peek(key) == null || replacing).collect(Collectors.toSet()), replacing);
+    /** Returns the work of {@code loadAll}, for another thread. This thread's later puts of the keys are changes. */
+    public Runnable loading(Set<K> keys, boolean replacing) {
+        keys.forEach(cache.misses::take);
+        return () -> load(
+                keys.stream()
+                        .filter(key -> cache.peek(key) == null || replacing)
+                        .collect(Collectors.toSet()),
+                replacing);
     }
 
     /**
      * Loads keys that the caller has just read, and returns their values.
      *
-     * @param replacing whether the values replace those of all instances
+     * @param replacing whether the values replace those of all instances. A key without a value is then evicted
      */
     Map<K, V> load(Set<K> keys, boolean replacing) {
         long stamp = cache.results.stamp();
         var loaded = new HashMap<>(cache.wiring.loader().loadAll(keys));
         loaded.keySet().retainAll(keys);
-        each(
-                loaded.keySet(),
-                key -> store(key, Objects.requireNonNull(loaded.get(key)), stamp, !replacing)
-                        .write());
+        each(replacing ? keys : loaded.keySet(), key -> {
+            var value = loaded.get(key);
+            return value == null
+                    ? evict(key)
+                    : store(key, value, stamp, !replacing).write();
+        });
         return loaded;
     }
 

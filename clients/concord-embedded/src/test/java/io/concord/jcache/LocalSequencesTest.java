@@ -1,0 +1,262 @@
+package io.concord.jcache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import javax.cache.Cache;
+import javax.cache.configuration.MutableConfiguration;
+import javax.cache.expiry.AccessedExpiryPolicy;
+import javax.cache.expiry.CreatedExpiryPolicy;
+import javax.cache.expiry.Duration;
+import javax.cache.expiry.ExpiryPolicy;
+import javax.cache.expiry.ModifiedExpiryPolicy;
+import javax.cache.expiry.TouchedExpiryPolicy;
+import javax.cache.integration.CompletionListenerFuture;
+import org.ehcache.core.config.DefaultConfiguration;
+import org.ehcache.impl.internal.TimeSourceConfiguration;
+import org.ehcache.jsr107.EhcacheCachingProvider;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Generated calls of a local JCache get Ehcache's answers in one instance, and no stale value in three. */
+@Tag("random")
+class LocalSequencesTest {
+    private static final long SEED = Long.getLong("random.seed", 1);
+    private static final int CALLS = Integer.getInteger("property.tries", 200) / 4;
+    private static final int KEYS = 4;
+    private static final Duration TEN_HOURS = new Duration(TimeUnit.HOURS, 10);
+    private static final List<ExpiryPolicy> POLICIES = List.of(
+            new CreatedExpiryPolicy(TEN_HOURS),
+            new ModifiedExpiryPolicy(TEN_HOURS),
+            new AccessedExpiryPolicy(TEN_HOURS),
+            new TouchedExpiryPolicy(TEN_HOURS),
+            new OwnPolicy());
+
+    private final LocalManagers instances = new LocalManagers();
+    private final Random random = new Random(SEED);
+
+    private static final class OwnPolicy implements ExpiryPolicy {
+        @Override
+        public Duration getExpiryForCreation() {
+            return Duration.ONE_HOUR;
+        }
+
+        @Override
+        public Duration getExpiryForAccess() {
+            return TEN_HOURS;
+        }
+
+        @Override
+        public Duration getExpiryForUpdate() {
+            return Duration.ETERNAL;
+        }
+    }
+
+    private record Step(String name, Function<Cache<Integer, String>, @Nullable Object> call) {
+        static Step doing(String name, Consumer<Cache<Integer, String>> call) {
+            return new Step(name, cache -> {
+                call.accept(cache);
+                return null;
+            });
+        }
+    }
+
+    @AfterEach
+    void close() {
+        instances.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"change", "load"})
+    void one_instance_answers_like_ehcache(String putAfterMiss) {
+        var manager = instances.start("put-after-miss=" + putAfterMiss);
+        var millis = new AtomicLong();
+        var withClock = new DefaultConfiguration(getClass().getClassLoader(), new TimeSourceConfiguration(millis::get));
+        try (var peer = new EhcacheCachingProvider().getCacheManager(URI.create("urn:peer"), withClock)) {
+            for (int kind = 0; kind < 4 * POLICIES.size(); kind++) {
+                var tables = List.of(new PriceTable(), new PriceTable());
+                var ours = manager.createCache("prices" + kind, configuration(tables.get(0), kind));
+                var theirs = peer.createCache("prices" + kind, configuration(tables.get(1), kind));
+                compare(ours, theirs, tables, () -> {
+                    millis.addAndGet(TimeUnit.HOURS.toMillis(6));
+                    instances.store.advance(java.time.Duration.ofHours(6));
+                });
+            }
+        }
+    }
+
+    private static MutableConfiguration<Integer, String> configuration(PriceTable table, int kind) {
+        table.rows.putAll(Map.of(0, "0", 1, "1"));
+        return table.cached((kind & 1) != 0, (kind & 2) != 0).setExpiryPolicyFactory(() -> POLICIES.get(kind / 4));
+    }
+
+    private void compare(
+            Cache<Integer, String> ours, Cache<Integer, String> theirs, List<PriceTable> tables, Runnable passTime) {
+        var history = new ArrayList<String>();
+        for (int call = 0; call < CALLS; call++) {
+            if (random.nextInt(12) == 0) {
+                history.add(0, "six hours");
+                passTime.run();
+            }
+            int key = random.nextInt(KEYS);
+            var steps = steps(key, "" + random.nextInt(3), "" + random.nextInt(3));
+            var step = steps.get(random.nextInt(steps.size()));
+            history.add(0, step.name() + " " + key);
+
+            assertThat(outcome(step, ours, tables.get(0)))
+                    .as(
+                            "%s with -Drandom.seed=%d, newest first: %s",
+                            ours.getName(), SEED, history.stream().limit(25).toList())
+                    .isEqualTo(outcome(step, theirs, tables.get(1)));
+        }
+    }
+
+    private static String outcome(Step step, Cache<Integer, String> cache, PriceTable table) {
+        var answer = step.call().apply(cache);
+        // Another thread looks, so that its misses do not turn the next put into a load.
+        var cached = CompletableFuture.supplyAsync(() ->
+                IntStream.range(0, KEYS).filter(cache::containsKey).boxed().toList());
+        return answer + ", cached " + cached.join() + ", rows " + table.rows + ", loads " + table.loads;
+    }
+
+    private static List<Step> steps(int key, String value, String other) {
+        int next = (key + 1) % KEYS;
+        var keys = Set.of(key, next);
+        return List.of(
+                new Step("get", cache -> cache.get(key)),
+                new Step("getAll", cache -> new TreeMap<>(cache.getAll(keys))),
+                new Step("getAndPut", cache -> cache.getAndPut(key, value)),
+                new Step("putIfAbsent", cache -> cache.putIfAbsent(key, value)),
+                new Step("remove", cache -> cache.remove(key)),
+                new Step("remove if", cache -> cache.remove(key, value)),
+                new Step("getAndRemove", cache -> cache.getAndRemove(key)),
+                new Step("replace", cache -> cache.replace(key, value)),
+                new Step("replace if", cache -> cache.replace(key, other, value)),
+                new Step("getAndReplace", cache -> cache.getAndReplace(key, value)),
+                new Step(
+                        "iterator",
+                        cache -> StreamSupport.stream(cache.spliterator(), false)
+                                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                                .sorted()
+                                .toList()),
+                new Step("read by invoke", cache -> cache.invoke(key, (entry, arguments) -> entry.getValue())),
+                new Step(
+                        "load by invoke",
+                        cache -> cache.invoke(key, (entry, arguments) -> {
+                            if (entry.getValue() == null) {
+                                entry.setValue(value);
+                            }
+                            return entry.getValue();
+                        })),
+                Step.doing("remove by invoke", cache -> removeIfPresent(cache, key)),
+                Step.doing("put", cache -> cache.put(key, value)),
+                Step.doing("putAll", cache -> cache.putAll(Map.of(key, value, next, other))),
+                Step.doing("removeAll of keys", cache -> cache.removeAll(keys)),
+                key == 0 ? Step.doing("clear", Cache::clear) : new Step("loadAll", cache -> preload(cache, keys)),
+                key == 0
+                        ? Step.doing("removeAll", Cache::removeAll)
+                        : Step.doing("loadAll again", cache -> loadAll(cache, keys, true)));
+    }
+
+    private static void removeIfPresent(Cache<Integer, String> cache, int key) {
+        cache.invoke(key, (entry, arguments) -> {
+            if (entry.exists()) {
+                entry.remove();
+            }
+            return true;
+        });
+    }
+
+    /** Reads the keys, too: unlike the specification, Ehcache counts this as an access of the present ones. */
+    private static Map<Integer, String> preload(Cache<Integer, String> cache, Set<Integer> keys) {
+        loadAll(cache, keys, false);
+        return new TreeMap<>(cache.getAll(keys));
+    }
+
+    private static void loadAll(Cache<Integer, String> cache, Set<Integer> keys, boolean replacing) {
+        var done = new CompletionListenerFuture();
+        cache.loadAll(keys, replacing, done);
+        assertThat(done).succeedsWithin(LocalInstance.PATIENCE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"change", "load"})
+    void three_instances_return_no_stale_value_and_stop_loading_after_the_last_change(String putAfterMiss) {
+        var managers = Stream.generate(() -> instances.start("put-after-miss=" + putAfterMiss))
+                .limit(3)
+                .toList();
+        for (var style : LoadStyle.values()) {
+            var table = new PriceTable();
+            IntStream.range(0, KEYS).forEach(key -> table.rows.put(key, "0"));
+            var caches = managers.stream()
+                    .map(manager -> manager.createCache(style.name(), style.of(table)))
+                    .toList();
+            for (int call = 0; call < CALLS; call++) {
+                findDuringChange(style, caches, table);
+            }
+
+            // An earlier miss without a put can cost its thread one more load.
+            Stream.concat(caches.stream(), caches.stream()).forEach(cache -> style.find(cache, table, 0));
+            table.loads.set(0);
+            caches.forEach(cache -> style.find(cache, table, 0));
+            assertThat(table.loads).as("%s with -Drandom.seed=%d", style, SEED).hasValue(0);
+        }
+    }
+
+    /** A change comes before the read, overtakes its load, or is left out. */
+    private void findDuringChange(LoadStyle style, List<Cache<Integer, String>> caches, PriceTable table) {
+        int key = random.nextInt(KEYS);
+        var writer = caches.get(random.nextInt(3));
+        switch (random.nextInt(8)) {
+            case 0 -> change(writer, table, key);
+            case 1 -> {
+                table.rows.put(key, "" + random.nextLong());
+                removeIfPresent(writer, key);
+            }
+            case 2, 3 -> table.once(() -> change(writer, table, key));
+            default -> table.meanwhile = () -> {};
+        }
+        var before = table.rows.get(key);
+
+        var found = style.find(caches.get(random.nextInt(3)), table, key);
+
+        table.meanwhile = () -> {};
+        assertThat(found).as("%s with -Drandom.seed=%d", style, SEED).isIn(before, table.rows.get(key));
+    }
+
+    private void change(Cache<Integer, String> cache, PriceTable table, int key) {
+        var row = "" + random.nextLong();
+        var old = table.rows.put(key, row);
+        List<Runnable> changes = List.of(
+                () -> cache.remove(key),
+                () -> cache.remove(key, old),
+                () -> cache.getAndRemove(key),
+                () -> cache.removeAll(Set.of(key)),
+                () -> cache.put(key, row),
+                () -> cache.putAll(Map.of(key, row)),
+                () -> cache.getAndPut(key, row),
+                () -> cache.replace(key, row),
+                () -> cache.replace(key, old, row),
+                () -> loadAll(cache, Set.of(key), true),
+                cache::removeAll,
+                cache::clear);
+        changes.get(random.nextInt(changes.size())).run();
+    }
+}
