@@ -41,6 +41,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     final MethodCache methods;
     final Writes writes;
     private final String name;
+    private final boolean declaresLoads;
 
     /** Null unless the values are local, and a hit is neither verified nor checked against the database. */
     private final @Nullable LocalHits hits;
@@ -60,6 +61,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     ConcordSpringCache(MethodCache methods, Executor continuations) {
         super(methods.settings.allowNullValues());
         this.methods = methods;
+        this.declaresLoads = methods.putAfterMissIsLoad;
         this.name = methods.entries.getName();
         this.hits = methods.verifier == null && methods.results instanceof LocalHits.Source source
                 ? source.localHits()
@@ -129,10 +131,17 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         boolean isPlain = call == null ? FollowedLoads.current() == null : call.check() == null;
         var hit = isPlain && hits != null ? hits.find(key) : null;
         var found = hit != null ? hit : read(call, key);
-        if (call == null && found != null && methods.putAfterMissIsLoad) {
-            writes.directMisses().hit(key);
+        if (found != null) {
+            noteHit(key);
         }
         return found;
+    }
+
+    /** After the thread has got a value in any way, its next put of the key is no declared load. */
+    private void noteHit(Object key) {
+        if (declaresLoads) {
+            writes.directMisses().hit(key);
+        }
     }
 
     private @Nullable Object read(@Nullable MethodCall call, Object key) {
@@ -180,6 +189,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
+        noteHit(key);
         try {
             var call = MethodCall.current();
             var check = HitCheck.sample(methods, key, call);
@@ -231,6 +241,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     // Justification: only Spring's interceptor can get null instead of a future. Other callers need no check.
     @SuppressWarnings("NullAway")
     public CompletableFuture<?> retrieve(Object key) {
+        noteHit(key);
         if (MethodCall.current() instanceof HitReplay replay) {
             return CompletableFuture.completedFuture(toValueWrapper(replay.stored));
         }
@@ -243,6 +254,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     @SuppressWarnings("unchecked")
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
+        noteHit(key);
         if (MethodCall.current() == null) {
             unwrapped.check(getName());
         }
@@ -290,7 +302,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
      * @throws IllegalArgumentException if there are more than 8 tags in all, or one of them is not 1 to 128 bytes of UTF-8
      */
     public void putTagged(Object key, @Nullable Object value, Set<String> tags) {
-        writes.directMisses().take(key);
+        writes.directMisses().forget(key);
         var stored = storable(key, value);
         var put = methods.awaited(forDirectPut().put(key, stored, tags), false);
         methods.observedWait().run(() -> Stages.await(put));
@@ -304,7 +316,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     /** Fails while the cluster is unavailable, whatever the settings: only the cluster can tell that no other value is stored. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-        writes.directMisses().take(key);
+        writes.directMisses().forget(key);
         return toValueWrapper(Stages.await(forDirectPut().putIfAbsent(key, toStoreValue(value))));
     }
 

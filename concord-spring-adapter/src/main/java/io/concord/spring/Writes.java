@@ -37,7 +37,7 @@ record Writes(
     /** Notes a miss outside of a {@link MethodCall}. A shared cache may hold state, so only its last miss can make a put a load. */
     void missed(Object key) {
         if (cache.results.isLocal()) {
-            directMisses.take(key);
+            directMisses.forget(key);
         } else {
             directMisses.forget();
         }
@@ -45,7 +45,7 @@ record Writes(
     }
 
     Write eviction(Object key) {
-        directMisses.take(key);
+        directMisses.forget(key);
         return new Write(MethodCall.current(), false, results -> results.evict(key));
     }
 
@@ -111,9 +111,7 @@ record Writes(
     }
 
     private Store direct(DirectMisses.@Nullable Miss miss, boolean isLoad, boolean delayed) {
-        var missStamp = miss != null && (cache.results.isLocal() || miss.isRecent())
-                ? OptionalLong.of(miss.stamp())
-                : OptionalLong.empty();
+        var missStamp = miss != null && miss.isRecent() ? OptionalLong.of(miss.stamp()) : OptionalLong.empty();
         if (missStamp.isPresent() && (isLoad || (cache.results.isLocal() && UnwrappedAdvice.isLoad()))) {
             return (results, key, value) -> results.fill(key, value, missStamp.getAsLong());
         }

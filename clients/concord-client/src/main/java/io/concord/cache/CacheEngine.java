@@ -56,7 +56,7 @@ public final class CacheEngine {
         return results(policy, background, copies, settings.current());
     }
 
-    /** Like the method above, for an adapter that applies some of the cache's settings itself. */
+    /** Returns the entrance for an adapter that applies some of the cache's settings itself. */
     public CachedResults results(
             ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies, CacheSetup setup) {
         var cluster = new ClusterEntries(

@@ -100,7 +100,7 @@ public final class SharedLoads {
     }
 
     /**
-     * The short way of {@link #readOrLoad} for a local value that needs no wait: most of that method's time goes into its stages.
+     * Loads a local value on this thread. That saves the stages of {@link #readOrLoad}, which take most of its time.
      * Returns null if another caller loads the key, or has just loaded it.
      */
     @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader) {

@@ -125,6 +125,16 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
 
     @Override
     public void close() {
+        flush().run();
+        closeAtOnce();
+    }
+
+    /** Begins to send the delayed evictions of JCache's own calls. Returns an action that waits for them. */
+    Runnable flush() {
+        return () -> {};
+    }
+
+    void closeAtOnce() {
         manager.forget(this);
         open.lifeCycle().close();
         engine.close();

@@ -349,7 +349,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     /** Removes a closed cache from this manager. */
     void forget(ClusteredCache<?, ?> cache) {
-        caches.remove(cache.getName(), cache);
+        caches.computeIfPresent(cache.getName(), (name, known) -> known.engine == cache.engine ? null : known);
     }
 
     /** Closes the caches and the connection. The entries stay in the cluster. */
@@ -362,7 +362,8 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
             closed = true;
         }
         provider.forget(this);
-        new ArrayList<>(caches.values()).forEach(Cache::close);
+        caches.values().stream().map(ClusteredCache::flush).toList().forEach(Runnable::run);
+        new ArrayList<>(caches.values()).forEach(ClusteredCache::closeAtOnce);
         localCaches.close();
         factory.borrower().close();
         reporter.ifPresent(Reporter::close);

@@ -37,6 +37,11 @@ final class LiveConfiguration<K, V> {
         return current.getValueType();
     }
 
+    /** The answer does not change after the creation of the cache. */
+    boolean storesByValue() {
+        return current.isStoreByValue();
+    }
+
     synchronized void storeByValue(boolean on) {
         current.setStoreByValue(on);
     }

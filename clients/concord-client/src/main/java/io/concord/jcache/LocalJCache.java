@@ -1,7 +1,6 @@
 package io.concord.jcache;
 
 import io.concord.cache.operation.Call;
-import io.concord.core.model.Entry;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.event.CacheListeners;
 import io.concord.jcache.local.LocalInvocations;
@@ -72,13 +71,6 @@ final class LocalJCache<K, V> extends ClusteredCache<K, V> {
         var all = operations();
         open.wiring().arguments().keys(keys);
         return all;
-    }
-
-    @Override
-    void requireSharedEntries() {
-        throw new UnsupportedOperationException("cache '" + getName()
-                + "' has local values; versions, tags and asynchronous operations need concord.client.caches."
-                + getName() + ".values=shared");
     }
 
     @Override
@@ -195,11 +187,8 @@ final class LocalJCache<K, V> extends ClusteredCache<K, V> {
     }
 
     @Override
-    public void close() {
+    Runnable flush() {
         var used = operations;
-        if (used != null && !isClosed()) {
-            used.parts().flush();
-        }
-        super.close();
+        return used == null || isClosed() ? super.flush() : used.parts().flush();
     }
 }

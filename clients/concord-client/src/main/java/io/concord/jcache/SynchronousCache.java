@@ -34,8 +34,13 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
     }
 
     /** Throws unless an operation may use the entries in the cluster. */
-    void requireSharedEntries() {
+    final void requireSharedEntries() {
         open.lifeCycle().requireOpen();
+        if (!open.configuration().storesByValue()) {
+            throw new UnsupportedOperationException("cache '" + getName()
+                    + "' has local values; versions, tags and asynchronous operations need concord.client.caches."
+                    + getName() + ".values=shared");
+        }
     }
 
     /** Starts an operation on this thread and waits for its result. */

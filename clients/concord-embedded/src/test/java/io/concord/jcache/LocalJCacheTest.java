@@ -9,7 +9,9 @@ import io.concord.cache.local.Subscription;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UnavailableException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -104,6 +106,28 @@ class LocalJCacheTest {
         one.put("alice", new Thread());
 
         assertThat(other.get("alice")).isNull();
+    }
+
+    @Test
+    void a_replace_after_a_miss_is_no_declared_load() {
+        Cache<String, Integer> cache = open("put-after-miss=load");
+        assertThat(cache.get("tea")).isNull();
+        together(caller -> cache.putIfAbsent("tea", 1));
+
+        assertThat(cache.replace("tea", 1, 2)).isTrue();
+
+        assertThat(cache.get("tea")).isEqualTo(2);
+    }
+
+    @Test
+    void a_load_of_more_keys_than_a_thread_remembers_undoes_no_remove() {
+        Cache<String, Integer> cache = open();
+        IntStream.range(0, 2_000).forEach(key -> cache.get("tea " + key));
+        open().remove("tea 0");
+
+        cache.putAll(Map.of("tea 0", 1, "tea 1", 1));
+
+        assertThat(cache.getAll(Set.of("tea 0", "tea 1"))).containsOnlyKeys("tea 1");
     }
 
     @Test

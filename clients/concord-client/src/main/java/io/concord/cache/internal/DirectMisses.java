@@ -14,17 +14,22 @@ public final class DirectMisses {
     private static final int MISSES_MAX = 1024;
     private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** The longest load that is recognized. */
+    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
+
     /** A pooled thread refers to its keys only weakly, so that it keeps no class of a stopped application. */
     // Justification: each cache has its own misses, and lives as long as the application.
     @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<@Nullable WeakReference<Map<Object, Miss>>> ofThread = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable WeakReference<OfThread>> ofThread = new ThreadLocal<>();
 
-    private final Map<Thread, Map<Object, Miss>> owners = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<Thread, OfThread> owners = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**
-     * @param stamp of the first miss. Shiro reads the key again between its load and its put, so a later read proves nothing
+     * The misses of one key. A later read does not renew the stamp, because Shiro reads the key again between its load and its put.
+     *
+     * @param stamp the stamp of the first miss
      * @param nanos the {@link System#nanoTime} of the last miss
-     * @param isLastRead whether the thread has had no hit of the key since
+     * @param isLastRead whether the thread's last read of the key was a miss
      */
     public record Miss(long stamp, long nanos, boolean isLastRead) {
         /** After a minute, the put more likely belongs to another request. */
@@ -37,8 +42,47 @@ public final class DirectMisses {
             return isLastRead && isRecent();
         }
 
+        private boolean isKeptAt(long nowNanos) {
+            return nowNanos - nanos < KEPT_NANOS;
+        }
+
         private Miss then(Miss later) {
-            return new Miss(Math.min(stamp, later.stamp), later.nanos, true);
+            return isKeptAt(later.nanos) ? new Miss(Math.min(stamp, later.stamp), later.nanos, true) : later;
+        }
+
+        private Miss inDoubt() {
+            return new Miss(stamp, nanos, false);
+        }
+    }
+
+    private static final class OfThread {
+        final Map<Object, Miss> byKey = new LinkedHashMap<>();
+
+        /** The oldest recent miss that had no room. It stands in for as many puts as there are such misses. */
+        @Nullable Miss firstDropped;
+
+        long dropped;
+
+        void makeRoom() {
+            while (byKey.size() >= MISSES_MAX) {
+                var oldest = byKey.values().iterator();
+                var miss = oldest.next();
+                oldest.remove();
+                if (firstDropped == null || dropped == 0 || !firstDropped.isRecent()) {
+                    firstDropped = miss.inDoubt();
+                    dropped = 0;
+                }
+                dropped++;
+            }
+        }
+
+        @Nullable Miss take(Object key) {
+            var miss = byKey.remove(key);
+            if (miss == null && dropped > 0) {
+                dropped--;
+                miss = firstDropped;
+            }
+            return miss != null && miss.isKeptAt(System.nanoTime()) ? miss : null;
         }
     }
 
@@ -46,7 +90,7 @@ public final class DirectMisses {
         withRoom().merge(key, new Miss(stamp, System.nanoTime(), true), Miss::then);
     }
 
-    /** Remembers all keys of one read, however many they are. */
+    /** Remembers all keys of one read. They may exceed the limit until the next miss. */
     public void missedAll(Collection<?> keys, long stamp) {
         var misses = withRoom();
         var miss = new Miss(stamp, System.nanoTime(), true);
@@ -56,31 +100,40 @@ public final class DirectMisses {
     /** Notes a hit. Only {@link Miss#precedesLoad} needs it. */
     public void hit(Object key) {
         var misses = current();
-        if (misses != null && !misses.isEmpty()) {
-            misses.computeIfPresent(key, (same, miss) -> new Miss(miss.stamp, miss.nanos, false));
+        if (misses != null && !misses.byKey.isEmpty()) {
+            misses.byKey.computeIfPresent(key, (same, miss) -> miss.inDoubt());
         }
     }
 
-    /** Returns this thread's miss of the key, and forgets it. Call this for each change of the key. */
+    /** Returns the miss that this thread's put follows, and forgets it. */
     public @Nullable Miss take(Object key) {
         var misses = current();
-        return misses == null || misses.isEmpty() ? null : misses.remove(key);
+        return misses == null ? null : misses.take(key);
     }
 
-    public boolean has(Object key) {
+    public @Nullable Miss find(Object key) {
         var misses = current();
-        return misses != null && misses.containsKey(key);
+        return misses == null ? null : misses.byKey.get(key);
     }
 
-    /** Forgets all misses of this thread. */
+    /** Call this when the thread changes the key in another way than by a put. */
+    public void forget(Object key) {
+        var misses = current();
+        if (misses != null) {
+            misses.byKey.remove(key);
+        }
+    }
+
+    /** Call this when the thread clears the cache. */
     public void forget() {
         var misses = current();
         if (misses != null) {
-            misses.clear();
+            misses.byKey.clear();
+            misses.dropped = 0;
         }
     }
 
-    private @Nullable Map<Object, Miss> current() {
+    private @Nullable OfThread current() {
         var reference = ofThread.get();
         return reference == null ? null : reference.get();
     }
@@ -88,15 +141,11 @@ public final class DirectMisses {
     private Map<Object, Miss> withRoom() {
         var misses = current();
         if (misses == null) {
-            misses = new LinkedHashMap<>();
+            misses = new OfThread();
             owners.put(Thread.currentThread(), misses);
             ofThread.set(new WeakReference<>(misses));
         }
-        while (misses.size() >= MISSES_MAX) {
-            var oldest = misses.keySet().iterator();
-            oldest.next();
-            oldest.remove();
-        }
-        return misses;
+        misses.makeRoom();
+        return misses.byKey;
     }
 }

@@ -26,7 +26,7 @@ public record LocalContents(LocalEntries entries) {
         return () -> expireIn(key, next, end - entries.clock());
     }
 
-    /** Sets the time that is left to this very value; {@link Long#MAX_VALUE} for no expiry. */
+    /** Sets the remaining time to live of this object; {@link Long#MAX_VALUE} for no expiry. */
     public void expireIn(Object key, Object value, long nanos) {
         entries.cache.values.expireIn(key, value, nanos, entries.clock());
     }

@@ -330,10 +330,10 @@ final class LocalMap {
         }
     }
 
-    /** Sets the time that is left to the entry with this very value. A later use still restarts its time to idle. */
+    /** Sets the remaining time to live of the entry that has this object. A later use still restarts its time to idle. */
     synchronized void expireIn(Object key, Object value, long leftNanos, long nowNanos) {
         var entry = byKey.get(key);
-        if (entry == null || entry.removed || entry.value != value) {
+        if (entry == null || !entry.isLive(nowNanos) || entry.value != value) {
             return;
         }
         byExpiry.remove(entry);

@@ -32,7 +32,7 @@ public record CacheWiring<K, V>(
         return new CacheWiring<>(arguments, other, expiry, loader, writer, lanes, statistics, delivered, timeout);
     }
 
-    /** Returns a copy without a loader and a writer, which counts only for operators. */
+    /** Returns a copy without a loader and a writer. Its statistics count only for operators. */
     public CacheWiring<K, V> withoutIntegration() {
         var activity = statistics.activity();
         return new CacheWiring<>(

@@ -76,10 +76,10 @@ public final class CacheStatistics implements CacheStatisticsMXBean {
         }
     }
 
-    /** Counts a read for JSR-107 alone, without its time. The engine counts it for operators. */
-    public void localGet(boolean found) {
+    /** Counts a miss for JSR-107 alone. The engine has counted it for operators. */
+    public void missOfAdapter() {
         if (enabled) {
-            (found ? hits : misses).increment();
+            misses.increment();
         }
     }
 

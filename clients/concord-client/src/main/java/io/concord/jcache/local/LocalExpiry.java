@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * creation. It knows nothing of any other policy, so this class asks that policy for each operation.
  */
 record LocalExpiry(ExpiryRules rules, LocalContents contents, boolean isStandard) {
-    private static final Runnable NOTHING = () -> {};
 
     void accessed(Object key, Object value) {
         if (!isStandard) {
@@ -26,14 +25,14 @@ record LocalExpiry(ExpiryRules rules, LocalContents contents, boolean isStandard
     /** Call this before a value is stored, and run the result afterwards. Returns null if the value expires at once. */
     @Nullable Runnable beforeStoring(Object key, Object value, boolean isUpdate) {
         if (isStandard && !isUpdate) {
-            return NOTHING;
+            return () -> {};
         }
         var expiry = isUpdate ? rules.forUpdate() : rules.forCreation();
         if (isKept(expiry)) {
             return contents.keepExpiry(key, value);
         }
         if (isStandard) {
-            return NOTHING;
+            return () -> {};
         }
         return expiry.isEmpty() ? null : () -> apply(key, value, expiry);
     }

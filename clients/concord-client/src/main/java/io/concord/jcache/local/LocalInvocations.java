@@ -15,13 +15,15 @@ import javax.cache.processor.EntryProcessorResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs entry processors on local values, one at a time for each key. A processor may load, read or remove its entry. Other changes do not
- * wait for its first run. If one of them overtakes it, the processor runs once more, and they wait for that run. Thread-safe.
+ * Runs entry processors on local values, one at a time for each key. A processor may load, read or remove its entry. A change of the
+ * key may overtake the first run. The processor then runs once more, under the lock of the key. Thread-safe.
  */
 public final class LocalInvocations<K, V> {
     private final LocalParts<K, V> cache;
     private final LocalWrites<K, V> writes;
-    private final KeyLocks processors = new KeyLocks();
+
+    /** Names the lock that only the processors of a key take. */
+    private record Processors(Object key) {}
 
     public LocalInvocations(LocalParts<K, V> cache) {
         this.cache = cache;
@@ -31,11 +33,12 @@ public final class LocalInvocations<K, V> {
     public <T> @Nullable T invoke(K key, EntryProcessor<K, V, T> processor, Object[] arguments) {
         Supplier<LocalWrites.Started<T>> invocation = () -> {
             var first = new Run<>(key, processor, arguments);
-            return cache.changes.holding(
+            return cache.locks.holding(
                     key, () -> (first.isOvertaken() ? new Run<>(key, processor, arguments) : first).apply());
         };
         // In an outage each caller loads, so a queue would only add up their times.
-        return writes.await(cache.policy.isOffline() ? invocation.get() : processors.holding(key, invocation));
+        return writes.await(
+                cache.policy.isOffline() ? invocation.get() : cache.locks.holding(new Processors(key), invocation));
     }
 
     /** Each key has its own result or failure. Keys whose result is null are left out. */
@@ -82,13 +85,12 @@ public final class LocalInvocations<K, V> {
         }
 
         LocalWrites.Started<T> apply() {
-            cache.wiring.statistics().localGet(before != null);
+            cache.countRead(key, before != null);
             return new LocalWrites.Started<>(
                     result,
                     switch (entry.effect()) {
                         case NONE -> before == null ? evictElsewhere() : Stages.DONE;
                         case READ -> {
-                            cache.misses.hit(key);
                             cache.access(key, entry.getValue());
                             yield Stages.DONE;
                         }
@@ -99,18 +101,28 @@ public final class LocalInvocations<K, V> {
                     });
         }
 
-        /** The processor might have removed the value that another instance has. It might also be the read before a load. */
+        /** Many processors remove an entry only if it exists. Another instance may have the entry, so this evicts it there. */
         private CompletionStage<?> evictElsewhere() {
+            var earlier = cache.misses.find(key);
+            if (earlier != null && !cache.contents.isEvictedSince(key, earlier.stamp())) {
+                cache.misses.forget(key);
+            }
+            cache.warnings.foundNothing(key);
+            // A load may follow, and its stamp must be later than this eviction.
             cache.policy.await(cache.results.evict(key));
-            cache.misses.take(key);
             cache.misses.missed(key, cache.results.stamp());
-            // The next put may just as well be a change, so it must evict.
+            // The next put can also be a change, so it must evict.
             cache.misses.hit(key);
             return Stages.DONE;
         }
 
         /** The processor may store a value that its thread has loaded before, so an earlier miss still counts. */
         private CompletionStage<?> create() {
+            cache.wiring.arguments().value(entry.getValue());
+            if (before == entry.getValue()) {
+                // The processor has changed the cached object itself.
+                cache.policy.await(writes.evict(key));
+            }
             if (before != null) {
                 throw new EntryProcessorException(
                         "an entry processor may not change a local value, because each instance has its own; call put or remove. "

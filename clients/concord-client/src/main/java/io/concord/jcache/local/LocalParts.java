@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * The engine of one local cache, and the state that its reads and writes share. The engine gets neither the loader, the writer nor the
  * statistics of JSR-107, because JCache has its own rules for them.
  */
+// Justification: each operation checks the types of its key and value.
+@SuppressWarnings("unchecked")
 public final class LocalParts<K, V> {
     private static final int STRIPES = 64;
 
@@ -36,15 +38,14 @@ public final class LocalParts<K, V> {
     final boolean readsThrough;
     final boolean putAfterMissIsLoad;
     final DirectMisses misses = new DirectMisses();
-    final KeyLocks changes = new KeyLocks();
+    final KeyLocks locks;
     private final ResultState state;
     private final Object[] stripes = Stream.generate(Object::new).limit(STRIPES).toArray();
 
     /** The steps of {@code background} must run on the threads of the manager. */
-    // Justification: each operation checks the types of its key and value.
-    @SuppressWarnings("unchecked")
     public LocalParts(CacheEngine engine, SetupResolver settings, Call<K, V> background, Outage outage) {
         this.wiring = background.wiring();
+        this.locks = new KeyLocks(wiring.timeout());
         this.policy =
                 new LocalPolicy(settings.name(), settings.mode(Optional.of(Values.LOCAL), Optional.empty()), outage);
         var setup = settings.current();
@@ -61,7 +62,7 @@ public final class LocalParts<K, V> {
         this.expiry = new LocalExpiry(wiring.expiry(), contents, isStandard);
         this.warnings = new StateWarnings(settings.name(), contents);
         this.readsThrough = wiring.loader().onMiss() && wiring.loader().isConfigured();
-        // If the loader makes the loads, each put is a change.
+        // If the loader loads the values, each put is a change.
         this.putAfterMissIsLoad = setup.putAfterMissIsLoad() && !readsThrough;
     }
 
@@ -70,7 +71,7 @@ public final class LocalParts<K, V> {
         return stripes[Math.floorMod(key.hashCode(), STRIPES)];
     }
 
-    /** Returns the valid value. Except in an outage, this counts neither as a read nor as an access. */
+    /** Returns the valid value. This counts as a read only in an outage, or while a write of the Raft log is under way. */
     @Nullable V peek(K key) {
         if (!(contents.entries().isLeased() || catchesUp()) || !state.isApplied()) {
             return typed(results.get(key));
@@ -95,24 +96,30 @@ public final class LocalParts<K, V> {
         expiry.accessed(key, value);
     }
 
-    /** Returns the stamp for work that begins now, and follows no read. */
-    long stamp() {
-        policy.await(((LeaseWait) results).whenReadyOrLate());
-        return results.stamp();
+    /** Counts the result of {@link #peek} as a read by the application. */
+    void countRead(K key, boolean found) {
+        wiring.statistics().get(found, System.nanoTime());
+        if (found) {
+            misses.hit(key);
+        }
     }
 
-    @SuppressWarnings("unchecked") // Like the constructor.
+    /** Lets this instance catch up before an operation that reads no value. */
+    void awaitLease() {
+        policy.await(((LeaseWait) results).whenReadyOrLate());
+    }
+
     @Nullable V typed(@Nullable Object value) {
         return (V) value;
     }
 
-    @SuppressWarnings("unchecked") // Like the constructor.
     List<K> keys() {
         return (List<K>) contents.keys();
     }
 
-    /** Sends the evictions that an outage has delayed. */
-    public void flush() {
-        policy.awaitLast(Stages.of(() -> results.flush().thenApply(done -> true)));
+    /** Begins to send the evictions that an outage has delayed. Returns an action that waits for them. */
+    public Runnable flush() {
+        var sent = Stages.of(() -> results.flush().thenApply(done -> true));
+        return () -> policy.awaitLast(sent);
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Decides which failures reach the caller of a local cache. JCache knows no transactions. */
+/** Decides which failures reach the caller of a local cache. JCache has no transactions. */
 final class LocalPolicy extends OutagePolicy {
     private static final System.Logger LOG = System.getLogger(LocalPolicy.class.getName());
 

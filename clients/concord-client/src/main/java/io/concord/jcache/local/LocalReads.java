@@ -71,7 +71,7 @@ public final class LocalReads<K, V> {
         var value = afterPut(key);
         value = value != null ? value : cache.results.get(key);
         if (value == null) {
-            statistics.localGet(false);
+            statistics.missOfAdapter();
             return null;
         }
         return hit(key, value);
@@ -94,13 +94,13 @@ public final class LocalReads<K, V> {
                         return Optional.ofNullable(loader.loadUntimed(key)).orElseThrow(NoValue::new);
                     });
         } catch (NoValue e) {
-            statistics.localGet(false);
+            statistics.missOfAdapter();
             return null;
         }
         if (!hasLoaded.get()) {
             return hit(key, value);
         }
-        statistics.localGet(false);
+        statistics.missOfAdapter();
         cache.expiry.loaded(key, value);
         return cache.typed(value);
     }
@@ -152,7 +152,7 @@ public final class LocalReads<K, V> {
             @Override
             public Cache.Entry<K, V> next() {
                 var entry = entries.next();
-                statistics.localHit();
+                cache.countRead(entry.getKey(), true);
                 cache.access(entry.getKey(), entry.getValue());
                 removable = entry.getKey();
                 return entry;

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,9 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     /** Keeps a bulk operation from filling the queue of the connection. */
     private static final int WINDOW = 256;
 
+    /** The engine remembers a limited number of changes, so a longer series of puts would outdate its own stamp. */
+    private static final int LOADS_PER_STAMP_MAX = 8_192;
+
     /** The stamp of a put that follows no miss and no writer. */
     private static final long UNCHECKED = Long.MAX_VALUE;
 
@@ -33,7 +37,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     record Started<R>(@Nullable R answer, CompletionStage<?> write) {}
 
     public void put(K key, V value) {
-        cache.policy.await(cache.changes.holding(key, () -> write(key, value)));
+        cache.policy.await(cache.locks.holding(key, () -> write(key, value)));
     }
 
     public @Nullable V getAndPut(K key, V value) {
@@ -42,11 +46,11 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
 
     public boolean putIfAbsent(K key, V value) {
         return decide(key, before -> {
-                    if (!cache.misses.has(key)) {
+                    if (cache.misses.find(key) == null) {
                         cache.warnings.compared();
                     }
                     if (before.isPresent()) {
-                        cache.misses.take(key);
+                        cache.misses.forget(key);
                     }
                     return new Started<>(before.orElse(null), before.isEmpty() ? write(key, value) : Stages.DONE);
                 })
@@ -61,7 +65,10 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
 
     public boolean replace(K key, V expected, V value) {
         cache.warnings.compared();
-        return changeIfEqual(key, expected, () -> write(key, value));
+        return changeIfEqual(key, expected, () -> {
+            cache.misses.forget(key);
+            return write(key, value);
+        });
     }
 
     public boolean remove(K key, V expected) {
@@ -83,13 +90,14 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     public boolean remove(K key) {
+        cache.awaitLease();
         return Boolean.TRUE.equals(await(
-                cache.changes.holding(key, () -> new Started<>(cache.contents.peek(key) != null, delete(key)))));
+                cache.locks.holding(key, () -> new Started<>(cache.contents.peek(key) != null, delete(key)))));
     }
 
     /** If the read fails in an outage, the engine still remembers the eviction. */
     private <R> @Nullable R decide(K key, Function<Optional<V>, Started<R>> decision) {
-        return await(cache.changes.holding(key, () -> {
+        return await(cache.locks.holding(key, () -> {
             Optional<V> before;
             try {
                 before = Optional.ofNullable(cache.peek(key));
@@ -97,7 +105,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
                 evict(key);
                 throw e;
             }
-            cache.wiring.statistics().localGet(before.isPresent());
+            cache.countRead(key, before.isPresent());
             return decision.apply(before);
         }));
     }
@@ -120,6 +128,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
 
     /** The writer gets the keys that this instance has, and all instances drop all values. */
     public void removeAll() {
+        cache.awaitLease();
         long since = System.nanoTime();
         var deleted = cache.wiring.writer().deleteAll(new HashSet<>(cache.keys()));
         if (deleted.failure() == null) {
@@ -136,18 +145,17 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     private void changeAll(WriteThrough.Result<K> written, Function<K, CompletionStage<?>> change) {
-        each(written.done(), key -> cache.changes.holding(key, () -> change.apply(key)));
+        each(written.done(), key -> cache.locks.holding(key, () -> change.apply(key)));
         if (written.failure() != null) {
             throw written.failure();
         }
     }
 
-    /** Starts the writes of all keys even after a failure, so that no old value stays. */
+    /** Starts the writes of all keys even after a failure, so that no stale value stays. */
     private void each(Set<K> keys, Function<K, CompletionStage<?>> write) {
-        var all = List.copyOf(keys);
         var windows = new ArrayList<CompletableFuture<?>>();
-        for (int from = 0; from < all.size(); from += WINDOW) {
-            var window = Stages.all(all.subList(from, Math.min(all.size(), from + WINDOW)), write);
+        for (var part : split(keys, WINDOW)) {
+            var window = Stages.all(part, write);
             cache.policy.await(window.handle((done, failure) -> true));
             windows.add(window);
         }
@@ -156,12 +164,23 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
 
     /** Returns the work of {@code loadAll}, for another thread. This thread's later puts of the keys are changes. */
     public Runnable loading(Set<K> keys, boolean replacing) {
-        keys.forEach(cache.misses::take);
-        return () -> load(
-                keys.stream()
-                        .filter(key -> cache.peek(key) == null || replacing)
-                        .collect(Collectors.toSet()),
-                replacing);
+        keys.forEach(cache.misses::forget);
+        return () -> {
+            for (var part : split(keys, LOADS_PER_STAMP_MAX)) {
+                load(
+                        part.stream()
+                                .filter(key -> cache.peek(key) == null || replacing)
+                                .collect(Collectors.toSet()),
+                        replacing);
+            }
+        };
+    }
+
+    private static <K> List<List<K>> split(Set<K> keys, int size) {
+        var all = List.copyOf(keys);
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
+                .toList();
     }
 
     /**
@@ -183,7 +202,11 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     private long stampBeforeWriter() {
-        return cache.wiring.writer().isConfigured() ? cache.stamp() : UNCHECKED;
+        if (!cache.wiring.writer().isConfigured()) {
+            return UNCHECKED;
+        }
+        cache.awaitLease();
+        return cache.results.stamp();
     }
 
     CompletionStage<?> write(K key, V value) {
@@ -208,7 +231,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
         return stored.write();
     }
 
-    /** Answers false for a new entry that expires at once. */
+    /** The answer is false for a new entry that expires at once. */
     Started<Boolean> store(K key, V value, long stamp, boolean isLoad) {
         boolean isUpdate = !isLoad && cache.contents.peek(key) != null;
         var setExpiry = cache.expiry.beforeStoring(key, value, isUpdate);
@@ -242,7 +265,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     }
 
     CompletionStage<?> evict(K key) {
-        cache.misses.take(key);
+        cache.misses.forget(key);
         return cache.results.evict(key);
     }
 }

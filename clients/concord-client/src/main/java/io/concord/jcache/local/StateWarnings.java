@@ -54,18 +54,27 @@ final class StateWarnings {
             lastHit = ThreadLocal.withInitial(() -> new long[] {Long.MIN_VALUE});
         } else if (hits.get()[0] == key.hashCode()) {
             hits.remove();
-            countUpdate(key);
+            if (isRepeated(key)) {
+                warnOfCounter();
+            }
         }
     }
 
-    private void countUpdate(Object key) {
+    /** Notes that a processor has left an absent entry alone. */
+    synchronized void foundNothing(Object key) {
+        if (isRepeated(key)) {
+            contents.warnOnce(
+                    "evicts a key again and again, because an entry processor finds no entry",
+                    "the processor might remove the entry of another instance. To read, call get");
+        }
+    }
+
+    private boolean isRepeated(Object key) {
         if (updates.size() >= KEYS_MAX || System.nanoTime() - sinceNanos > WATCHED_NANOS) {
             updates.clear();
             sinceNanos = System.nanoTime();
         }
-        if (updates.merge(key.hashCode(), 1, Integer::sum) == UPDATES_MAX) {
-            warnOfCounter();
-        }
+        return updates.merge(key.hashCode(), 1, Integer::sum) >= UPDATES_MAX;
     }
 
     private void warnOfCounter() {
