@@ -122,6 +122,11 @@ public final class NamespaceOpening implements AutoCloseable {
     /** See {@link io.concord.jcache.api.ConcordCache#useForResults}. */
     public synchronized void useForResults(CacheSetup setup) {
         reopens = true;
+        use(setup);
+    }
+
+    /** Takes new eviction settings, and sends them if the cluster has got the earlier settings. */
+    public synchronized void use(CacheSetup setup) {
         if (opening.use(setup) && !isDelayed) {
             reopen();
         }

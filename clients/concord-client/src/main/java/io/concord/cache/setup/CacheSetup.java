@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param evictableIfEmpty whether a namespace without entries becomes evictable if {@code eviction} leaves that open
  * @param sharesValues whether hits of the near cache return the same mutable object
  * @param localEntriesMax the limit of local values in this instance; positive
+ * @param localWeightMax the limit of the weight of local values in this instance; {@link Long#MAX_VALUE} for none
  * @param isPrivate whether local keys and values must not leave this instance
  * @param staleMaxAge how long {@code on-unavailable=stale} uses a value after it was last known to be current
  */
@@ -25,6 +26,7 @@ public record CacheSetup(
         NearSettings.Mode nearCache,
         boolean sharesValues,
         int localEntriesMax,
+        long localWeightMax,
         boolean isPrivate,
         Optional<Duration> staleMaxAge,
         boolean putAfterMissIsLoad) {
@@ -36,6 +38,7 @@ public record CacheSetup(
                 nearCache,
                 sharesValues,
                 localEntriesMax,
+                localWeightMax,
                 isPrivate,
                 staleMaxAge,
                 putAfterMissIsLoad);
@@ -44,11 +47,6 @@ public record CacheSetup(
     /** Returns whether the policy is the one of a configuration that sets none. */
     public static boolean isUnset(ExpiryPolicy policy) {
         return policy.getClass() == EternalExpiryPolicy.class;
-    }
-
-    /** Returns the limit of the weight of local values in this instance; {@link Long#MAX_VALUE} for none. */
-    public long localWeightMax() {
-        return eviction.maxBytes().filter(limit -> limit > 0).orElse(Long.MAX_VALUE);
     }
 
     /** Returns the time to live of a new entry, which may be zero; empty if it never expires. */

@@ -44,6 +44,7 @@ public final class SetupResolver {
     private final Set<ResultMode> modes = ConcurrentHashMap.newKeySet();
     private ExpiryPolicy expiry = new EternalExpiryPolicy();
     private Eviction ofFramework = Eviction.UNSET;
+    private TierSizes ofCreator = TierSizes.NONE;
     private boolean evictableIfEmpty;
     private boolean expiresByClient;
     private volatile Optional<Values> valuesOfFramework = Optional.empty();
@@ -89,12 +90,26 @@ public final class SetupResolver {
         }
     }
 
+    /** Adds the size of another provider's configuration. That size overrides a framework's sizes, and any size of the client replaces it. */
+    public synchronized void addSize(TierSizes size) {
+        if (ofCache(client.maxEntries()).or(() -> ofCache(client.maxBytes())).isEmpty()) {
+            ofCreator = size;
+        }
+    }
+
     /** Adds a framework's sizes, which those of the client override. */
     public synchronized void addEviction(Eviction eviction, boolean ifEmpty) {
         var given = !eviction.equals(Eviction.UNSET);
         if (given || ifEmpty) {
             ofFramework = given ? eviction : ofFramework;
             evictableIfEmpty = ifEmpty && !isIrreplaceable();
+        }
+        if (!ofCreator.equals(TierSizes.NONE)
+                && eviction.maxEntries().or(eviction::maxBytes).isPresent()) {
+            log(
+                    Level.INFO,
+                    "cache '" + name + "' keeps the size of its configuration; concord.client.caches." + name
+                            + ".max-entries overrides that size");
         }
         if (given && isIrreplaceable()) {
             logExemption("cache '" + name + "' ignores the eviction settings of the cache manager");
@@ -122,6 +137,13 @@ public final class SetupResolver {
                 .or(ofFramework::maxEntries)
                 .filter(limit -> limit > 0)
                 .orElse((long) near.entriesMax());
+        long localBytes = eviction.maxBytes().orElse(0L);
+        if (!ofCreator.equals(TierSizes.NONE)) {
+            localMax = ofCreator.localEntries(near.entriesMax());
+            localBytes = ofCreator.localBytes();
+            // Ehcache demands a size also for state, so that size alone makes no shared cache evictable.
+            eviction = eviction.evictable().orElse(evictableIfEmpty) ? ofCreator.shared() : eviction;
+        }
         return new CacheSetup(
                 expiry,
                 eviction,
@@ -129,6 +151,7 @@ public final class SetupResolver {
                 ofCache(near.modes()).orElse(near.mode()),
                 ofCache(near.sharing()).orElse(false),
                 (int) Math.min(localMax, Integer.MAX_VALUE),
+                localBytes > 0 ? localBytes : Long.MAX_VALUE,
                 isPrivate(),
                 chosen(client.staleMaxAge(), staleMaxAgeOfFramework, Duration::parse),
                 chosen(client.putAfterMiss(), Optional.empty(), "LOAD"::equals).orElse(false));
@@ -146,10 +169,22 @@ public final class SetupResolver {
         if ("LOAD".equals(client.putAfterMiss().ofCaches().get(name))) {
             ignored("put-after-miss=load", "its values are shared");
         }
+        warnOfUnusedSize();
         if (isPrivate()) {
             ignored(
                     "contents=private",
                     "its keys and values are in the cluster; set values=local, or contents=visible for this cache");
+        }
+    }
+
+    private synchronized void warnOfUnusedSize() {
+        if (!ofCreator.equals(TierSizes.NONE)
+                && !isIrreplaceable()
+                && current().eviction().evictable().isEmpty()) {
+            ignored(
+                    "the configured size",
+                    "its values are shared, and may be state; set concord.client.caches." + name
+                            + ".evictable=true to apply the size, max-entries for another size, or evictable=false to keep all entries");
         }
     }
 
@@ -230,6 +265,7 @@ public final class SetupResolver {
     public void noteDirectUse() {
         if (!usedDirectly) {
             usedDirectly = true;
+            warnOfUnusedSize();
             if (isLocal()) {
                 warn("cache '" + name + "' is used through the JCache interface, where its values stay shared"
                         + (isPrivate() ? " and visible" : "")
@@ -321,6 +357,11 @@ public final class SetupResolver {
 
     private static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether the cache has Hibernate's timestamps. */
+    public static boolean isTimestamps(String cache) {
+        return cache.matches(TIMESTAMPS);
     }
 
     private boolean isIrreplaceable() {
