@@ -66,6 +66,7 @@ final class JavaApi {
             "io.concord.embedded.node",
             "io.concord.jcache.codec",
             "io.concord.jcache.event",
+            "io.concord.jcache.foreign",
             "io.concord.jcache.local",
             "io.concord.jcache.management",
             "io.concord.jcache.processor",
