@@ -5,6 +5,8 @@ module io.concord.jcache {
     requires java.management;
     requires java.net.http;
     requires jdk.unsupported;
+    // Only a file of Ehcache needs the parser, so a runtime image may lack it.
+    requires static java.xml;
     requires static org.jspecify;
 
     exports io.concord.client;

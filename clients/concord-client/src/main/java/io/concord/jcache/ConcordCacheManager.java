@@ -7,6 +7,7 @@ import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.operation.BulkRemovals;
 import io.concord.cache.setup.SetupResolver;
+import io.concord.cache.setup.TierSizes;
 import io.concord.cache.statistics.Reporter;
 import io.concord.cache.store.CallerThread;
 import io.concord.core.model.EntryName;
@@ -30,14 +31,17 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.cache.Cache;
 import javax.cache.CacheException;
 import javax.cache.configuration.Configuration;
@@ -65,12 +69,16 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     private final ManagerEnvironment environment;
     private final ManagerThreads threads;
     private final CacheFactory factory;
+    private final CacheDefinitions definitions;
     private final ConcurrentHashMap<String, ClusteredCache<?, ?>> caches = new ConcurrentHashMap<>();
     private final List<Consumer<ConcordCache<?, ?>>> configurers = new ArrayList<>();
     private final HibernateCheck hibernate = new HibernateCheck();
 
-    /** The new cache that the configurers get now. They may enable its statistics. */
-    private volatile @Nullable ClusteredCache<?, ?> configuring;
+    /** The new caches that the configurers get now. A configurer may enable their statistics. */
+    private final Map<String, ClusteredCache<?, ?>> configuring = new ConcurrentHashMap<>();
+
+    /** The open caches of {@code cache-names} whose first caller has named no types. Later callers may name any types. */
+    private final Set<ClusteredCache<?, ?>> untyped = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
     private volatile Optional<Reporter> reporter = Optional.empty();
@@ -87,6 +95,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         this.classLoader = new WeakReference<>(key.classLoader());
         this.properties = properties;
         this.environment = environment;
+        this.definitions = new CacheDefinitions(environment);
         this.threads = threads;
         this.localCaches = localCaches;
         if (environment.connection() instanceof HttpStoreConnection http) {
@@ -127,19 +136,30 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         if (caches.containsKey(name)) {
             throw new CacheException("this manager has a cache '" + name + "' already");
         }
-        var cache = factory.make(name, configuration, this::configure);
+        return open(name, definitions.ofCreated(name, configuration));
+    }
+
+    private <K, V> ClusteredCache<K, V> open(String name, CacheDefinitions.Definition<K, V> definition) {
+        var cache = factory.make(
+                name, definition.configuration(), made -> configure((ClusteredCache<?, ?>) made, definition.size()));
+        if (!definition.hasTypes()) {
+            untyped.add(cache);
+        }
         hibernate.warnIfUnprotected();
         caches.put(name, cache);
         reporter.ifPresent(cache::reportTo);
         return cache;
     }
 
-    private void configure(ConcordCache<?, ?> made) {
-        configuring = (ClusteredCache<?, ?>) made;
+    private void configure(ClusteredCache<?, ?> made, TierSizes size) {
+        var settings = made.open().settings();
+        settings.addSize(size);
+        made.open().wiring().store().opening().use(settings.current());
+        configuring.put(made.getName(), made);
         try {
             configurers.forEach(action -> action.accept(made));
         } finally {
-            configuring = null;
+            configuring.remove(made.getName());
         }
     }
 
@@ -156,8 +176,8 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         requireOpen();
         Objects.requireNonNull(keyType, "keyType");
         Objects.requireNonNull(valueType, "valueType");
-        var cache = caches.get(Objects.requireNonNull(name, "cacheName"));
-        if (cache != null) {
+        var cache = find(name, keyType, valueType);
+        if (cache != null && !untyped.contains(cache)) {
             requireType(name, "keys", cache.open().configuration().keyType(), keyType);
             requireType(name, "values", cache.open().configuration().valueType(), valueType);
         }
@@ -176,14 +196,30 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     @Override
     public <K, V> Cache<K, V> getCache(String name) {
         requireOpen();
-        return (Cache<K, V>) caches.get(Objects.requireNonNull(name, "cacheName"));
+        return (Cache<K, V>) find(name, Object.class, Object.class);
     }
 
-    /** Returns the names of the caches that this manager has open. The cluster may have more. */
+    private @Nullable ClusteredCache<?, ?> find(String name, Class<?> keyType, Class<?> valueType) {
+        var cache = caches.get(Objects.requireNonNull(name, "cacheName"));
+        return cache == null && definitions.isDeclared(name) ? openDeclared(name, keyType, valueType) : cache;
+    }
+
+    private synchronized @Nullable ClusteredCache<?, ?> openDeclared(
+            String name, Class<?> keyType, Class<?> valueType) {
+        requireOpen();
+        var cache = configuring.containsKey(name) ? configuring.get(name) : caches.get(name);
+        return cache == null && definitions.isDeclared(name)
+                ? open(name, definitions.ofDeclared(name, keyType, valueType))
+                : cache;
+    }
+
+    /** Returns the names of the caches that are open, or that the file or the settings declare. The cluster may have more. */
     @Override
     public Iterable<String> getCacheNames() {
         requireOpen();
-        return List.copyOf(caches.keySet());
+        return Stream.concat(caches.keySet().stream(), definitions.declaredNames())
+                .distinct()
+                .toList();
     }
 
     /**
@@ -194,6 +230,12 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     public void destroyCache(String name) {
         requireOpen();
         var namespace = factory.namespace(Objects.requireNonNull(name, "cacheName"));
+        if (definitions.isDeclared(name)) {
+            // A getCache may be opening the cache.
+            synchronized (this) {
+                definitions.destroy(name);
+            }
+        }
         var cache = caches.get(name);
         if (cache != null) {
             var opening = cache.open().wiring().store().opening();
@@ -296,10 +338,12 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     private @Nullable ClusteredCache<?, ?> existing(String name) {
         requireOpen();
-        var made = configuring;
-        return made != null && made.getName().equals(name)
-                ? made
-                : caches.get(Objects.requireNonNull(name, "cacheName"));
+        var made = configuring.get(Objects.requireNonNull(name, "cacheName"));
+        return made != null ? made : find(name, Object.class, Object.class);
+    }
+
+    boolean isLocalByDefault() {
+        return environment.caches().values().ofAll().equals(Optional.of(Values.LOCAL.name()));
     }
 
     @Override
@@ -350,6 +394,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     /** Removes a closed cache from this manager. */
     void forget(ClusteredCache<?, ?> cache) {
         caches.computeIfPresent(cache.getName(), (name, known) -> known.engine == cache.engine ? null : known);
+        untyped.removeIf(known -> known.engine == cache.engine);
     }
 
     /** Closes the caches and the connection. The entries stay in the cluster. */

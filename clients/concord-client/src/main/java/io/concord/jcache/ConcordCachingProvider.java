@@ -50,7 +50,7 @@ public class ConcordCachingProvider implements CachingProvider {
 
     /**
      * Returns the cache manager of this URI and class loader, and creates it if there is none. A null URI or class loader stands
-     * for the default one. The properties apply only to a new manager.
+     * for the default one. The properties apply only to a new manager. The URI names a cluster, or a file of Ehcache 3.
      *
      * @throws CacheException if the URI or a property is invalid; the message says why
      */
@@ -146,8 +146,20 @@ public class ConcordCachingProvider implements CachingProvider {
         managers.values().forEach(ofLoader -> ofLoader.values().remove(manager));
     }
 
+    /**
+     * Reports storage by reference only if no cache would be refused for it: all open managers have {@code
+     * concord.client.values=local}. Without an open manager, the default settings decide.
+     */
     @Override
-    public boolean isSupported(OptionalFeature feature) {
-        return false;
+    public synchronized boolean isSupported(OptionalFeature feature) {
+        if (feature != OptionalFeature.STORE_BY_REFERENCE) {
+            return false;
+        }
+        var open = managers.values().stream()
+                .flatMap(ofLoader -> ofLoader.values().stream())
+                .toList();
+        return open.isEmpty()
+                ? ClientSettings.isLocalByDefault(getDefaultClassLoader())
+                : open.stream().allMatch(ConcordCacheManager::isLocalByDefault);
     }
 }

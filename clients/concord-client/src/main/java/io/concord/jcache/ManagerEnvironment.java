@@ -7,6 +7,8 @@ import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
+import io.concord.jcache.foreign.EhcacheFile;
+import io.concord.jcache.foreign.ForeignUri;
 import io.concord.settings.CacheOptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.IllegalSettingsException;
@@ -14,6 +16,7 @@ import io.concord.settings.NearSettings;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.StoreConnection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,6 +30,8 @@ import javax.cache.expiry.ExpiryPolicy;
  * @param unreadableIsMiss whether a value that this version of the application cannot decode is treated as absent
  * @param near the settings of each cache's near cache
  * @param ttls the time to live of entries, by cache name, for caches without an expiry policy
+ * @param file the file that the manager's URI names
+ * @param cacheNames names and patterns of further caches that exist without {@code createCache}
  */
 record ManagerEnvironment(
         StoreConnection connection,
@@ -35,7 +40,21 @@ record ManagerEnvironment(
         Codecs codecs,
         NearSettings near,
         Map<String, Duration> ttls,
-        CacheOptions caches) {
+        CacheOptions caches,
+        EhcacheFile file,
+        List<String> cacheNames) {
+    /** Creates an environment that declares no caches. */
+    ManagerEnvironment(
+            StoreConnection connection,
+            Duration timeout,
+            boolean unreadableIsMiss,
+            Codecs codecs,
+            NearSettings near,
+            Map<String, Duration> ttls,
+            CacheOptions caches) {
+        this(connection, timeout, unreadableIsMiss, codecs, near, ttls, caches, EhcacheFile.NONE, List.of());
+    }
+
     /**
      * Opens an HTTP connection with the application's settings.
      *
@@ -52,7 +71,10 @@ record ManagerEnvironment(
     }
 
     private static ManagerEnvironment opened(ManagerKey key, Properties properties) {
-        var settings = ClientSettings.read(key.uri(), properties, key.classLoader());
+        boolean isForeign = ForeignUri.isForeign(key.uri());
+        var settings =
+                ClientSettings.read(isForeign ? ClientSettings.DEFAULT_URI : key.uri(), properties, key.classLoader());
+        var file = isForeign ? new ForeignUri(key.uri(), key.classLoader()).read(settings) : EhcacheFile.NONE;
         var values = settings.values();
         var serial = SerialSettings.defaults()
                 .withFilter(values.serialFilter())
@@ -64,7 +86,9 @@ record ManagerEnvironment(
                 new Codecs(key.classLoader(), serial, values.compressFromBytes(), values.exactKeys()),
                 settings.near(),
                 settings.ttls(),
-                settings.caches());
+                settings.caches(),
+                file,
+                settings.opening().cacheNames());
     }
 
     SetupResolver settings(String cache, ExpiryPolicy ofCreator) {

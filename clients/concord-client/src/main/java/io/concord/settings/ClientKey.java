@@ -135,6 +135,12 @@ public enum ClientKey {
     CACHE_PREFIX(
             "concord.client.cache-prefix",
             "begins the namespace of each cache, such as `shop.`, so that applications do not share their caches and tags"),
+    CACHE_NAMES(
+            "concord.client.cache-names",
+            "caches that JCache's `getCache` finds without `createCache`, separated by commas; `*` stands for any text"),
+    IGNORE_FOREIGN_URI(
+            "concord.client.ignore-foreign-uri",
+            "`true`: a cache manager also opens with the URI of another provider's file, and ignores that file; `false` (default): the client refuses such a URI. The client always reads a file of Ehcache 3"),
     NEAR_CACHE(
             "concord.client.near-cache",
             "what `get` may read from the client's memory: nothing (`off`, the default), values that the "

@@ -24,6 +24,7 @@ import java.util.Properties;
  * @param ttls times to live for caches whose configuration does not set an expiry policy, by the names of the caches
  * @param embedded the store in this JVM; it replaces address and token when the client connects, see {@link #at}
  * @param caches eviction and reopening of caches
+ * @param opening the caches that exist without being created, and the URIs that a manager accepts
  */
 public record ClientSettings(
         ClusterAddress address,
@@ -36,7 +37,8 @@ public record ClientSettings(
         boolean standingConnection,
         Map<String, Duration> ttls,
         Optional<EmbeddedAddress> embedded,
-        CacheOptions caches) {
+        CacheOptions caches,
+        OpeningSettings opening) {
 
     /**
      * The URI of the default manager. It names no host: the address is the {@link ClientKey#ENDPOINTS} of the settings, or by
@@ -67,7 +69,8 @@ public record ClientSettings(
                 standingConnection,
                 ttls,
                 embedded,
-                CacheOptions.STANDARD);
+                CacheOptions.STANDARD,
+                OpeningSettings.STANDARD);
     }
 
     /** Creates settings with defaults for values, and without a near cache. */
@@ -98,7 +101,8 @@ public record ClientSettings(
                 standingConnection,
                 ttls,
                 embedded,
-                caches);
+                caches,
+                opening);
     }
 
     /** The address of the local cluster that {@code concord dev} starts. */
@@ -125,6 +129,14 @@ public record ClientSettings(
                                 instanceof TokenOrigin.ClientCredentials credentials
                 ? Optional.of(credentials)
                 : Optional.empty();
+    }
+
+    /** Returns whether a manager without properties has {@code values=local} for all caches. Invalid settings cause no failure. */
+    public static boolean isLocalByDefault(ClassLoader loader) {
+        return SettingSources.of(new Properties(), System.getProperties(), System.getenv(), loader)
+                .anywhere(ClientKey.VALUES)
+                .filter(found -> found.value().toString().equalsIgnoreCase("local"))
+                .isPresent();
     }
 
     /** Returns the default settings for an address. */

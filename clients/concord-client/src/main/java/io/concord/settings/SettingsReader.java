@@ -32,7 +32,8 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
                 flag(ClientKey.STANDING_CONNECTION, true),
                 ttls(),
                 embedded,
-                CacheOptions.of(sources, flag(ClientKey.REOPEN_CACHES, false)));
+                CacheOptions.of(sources, flag(ClientKey.REOPEN_CACHES, false)),
+                OpeningSettings.of(sources, flag(ClientKey.IGNORE_FOREIGN_URI, false)));
         if (!sources.problems().isEmpty()) {
             throw new IllegalSettingsException(sources.problems(), null);
         }

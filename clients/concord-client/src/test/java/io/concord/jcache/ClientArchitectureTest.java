@@ -47,6 +47,7 @@ class ClientArchitectureTest {
                         "javax.cache..",
                         "javax.management..",
                         "javax.net.ssl..",
+                        "javax.xml.stream",
                         "org.jspecify..",
                         "io.concord.core.protocol..",
                         // The exceptions of the protocol's codecs.
@@ -59,6 +60,18 @@ class ClientArchitectureTest {
                         "io.concord.spi..",
                         "io.concord.transport..",
                         "io.concord.client..")
+                .check(CLIENT);
+    }
+
+    /** A runtime image may lack the module java.xml. */
+    @Test
+    void only_the_parser_of_ehcaches_file_uses_xml() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("XmlParser")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("javax.xml..")
                 .check(CLIENT);
     }
 
