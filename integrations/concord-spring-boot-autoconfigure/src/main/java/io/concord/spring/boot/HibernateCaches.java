@@ -2,6 +2,8 @@ package io.concord.spring.boot;
 
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.jcache.api.ConcordCaches;
+import java.io.IOException;
+import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import javax.cache.Caching;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.util.ClassUtils;
 
 /** Gives Hibernate a JCache manager with the starter's connection, unless the application has chosen another cache for it. */
@@ -40,7 +43,7 @@ record HibernateCaches(BeanFactory beans) {
         if (needsManager(settings)
                 && isJCache(settings.get(FACTORY), settings.containsKey(JCACHE + "provider"))
                 && isForStarter(settings.get(JCACHE + "provider"))) {
-            settings.put(JCACHE + "cache_manager", manager());
+            settings.put(JCACHE + "cache_manager", manager(file(settings.get(JCACHE + "uri"))));
             settings.putIfAbsent(JCACHE + "missing_cache_strategy", "create");
         }
     }
@@ -80,8 +83,21 @@ record HibernateCaches(BeanFactory beans) {
 
     private static boolean needsManager(Map<String, Object> settings) {
         return !"false".equals(String.valueOf(settings.get("hibernate.cache.use_second_level_cache")))
-                && !settings.containsKey(JCACHE + "cache_manager")
-                && !settings.containsKey(JCACHE + "uri");
+                && !settings.containsKey(JCACHE + "cache_manager");
+    }
+
+    /** Finds the file as Hibernate does: by its URL, or on the class path. */
+    private static @Nullable URI file(@Nullable Object location) {
+        try {
+            return location == null
+                    ? null
+                    : new DefaultResourceLoader()
+                            .getResource(location.toString().strip().replaceFirst("^classpath:/*", ""))
+                            .getURI();
+        } catch (IOException e) {
+            throw new IllegalStateException(
+                    JCACHE + "uri is '" + location + "', which is neither a URL nor a file on the class path", e);
+        }
     }
 
     /** If Hibernate finds Concord and {@code concord.properties} by itself, it keeps that connection: it may be to another cluster. */
@@ -96,14 +112,15 @@ record HibernateCaches(BeanFactory beans) {
                         && !new ClassPathResource("concord.properties").exists());
     }
 
-    /** Without Spring's caches, opens a manager that Hibernate closes. */
-    private CacheManager manager() {
-        if (beans.getBeanProvider(CacheManager.class).getIfUnique() instanceof ConcordCaches shared) {
+    /** Opens a manager that Hibernate closes, unless Spring's caches have a manager that fits. */
+    private CacheManager manager(@Nullable URI file) {
+        if (beans.getBeanProvider(CacheManager.class).getIfUnique() instanceof ConcordCaches shared
+                && (file == null || file.equals(shared.getURI()))) {
             return shared;
         }
         var own = new ConcordCachingProvider()
                 .getCacheManager(
-                        null, null, beans.getBean(ClientConnection.class).ofCaches());
+                        file, null, beans.getBean(ClientConnection.class).ofCaches());
         beans.getBean(JCacheSettings.class).configure(own.unwrap(ConcordCaches.class));
         return own;
     }

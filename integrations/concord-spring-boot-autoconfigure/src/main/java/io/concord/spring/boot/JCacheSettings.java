@@ -67,8 +67,11 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
                 "Hibernate does not pass it to Concord; remove the prefix spring.jpa.properties");
         if (beans.containsBean("concordCacheManagerBuilder")) {
             warn(
-                    Stream.of("redis", "caffeine", "jcache.config").flatMap(other -> settings("spring.cache." + other)),
+                    Stream.of("redis", "caffeine").flatMap(other -> settings("spring.cache." + other)),
                     "Concord is the cache manager; use concord.cache");
+            warn(
+                    settings("spring.cache.jcache.config"),
+                    "Concord is the cache manager; use concord.cache, or set spring.cache.type=jcache to read a file of Ehcache 3");
         } else if (settings(ConcordCacheProperties.PREFIX).findAny().isPresent()) {
             warnWithoutSpringManager();
         }

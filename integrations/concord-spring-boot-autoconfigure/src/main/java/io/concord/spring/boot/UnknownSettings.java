@@ -28,14 +28,16 @@ record UnknownSettings(Properties settings) {
             names(source, known).forEach(name -> put(settings, source, name, environment));
         }
         NearCacheKeys.addTo(settings, environment);
-        joinExactKeys(settings, environment);
+        joinList("exact-keys", settings, environment);
+        joinList("cache-names", settings, environment);
         return new UnknownSettings(settings);
     }
 
     /** The client takes one text, but YAML may give a list. */
-    private static void joinExactKeys(Properties settings, Environment environment) {
-        var name = PREFIX + ".exact-keys";
-        settings.keySet().removeIf(key -> key.toString().matches(PREFIX + "[.]exact-?keys(\\[\\d+])?"));
+    private static void joinList(String setting, Properties settings, Environment environment) {
+        var name = PREFIX + "." + setting;
+        settings.keySet()
+                .removeIf(key -> key.toString().matches(PREFIX + "[.]" + setting.replace("-", "-?") + "(\\[\\d+])?"));
         Binder.get(environment).bind(name, String[].class).ifBound(list -> settings.put(name, String.join(",", list)));
     }
 

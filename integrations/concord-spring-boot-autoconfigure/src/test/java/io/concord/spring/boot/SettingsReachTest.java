@@ -14,6 +14,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
+import java.util.stream.IntStream;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ApplicationContext;
 
 /** A setting has its effect, or the log says that it has none. */
@@ -155,6 +157,62 @@ class SettingsReachTest {
             assertThat(plain).containsEntry(MANAGER, context.getBean(CacheManager.class));
             assertThat(other).doesNotContainKey(MANAGER);
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"local", "shared"})
+    void ehcaches_file_overrides_springs_defaults(String values) {
+        var defaults =
+                " concord.cache.defaults.time-to-live=1d concord.cache.defaults.max-entries=100 concord.cache.defaults.values=";
+        application("jcache", "spring.cache.jcache.config=classpath:shop-caches.xml" + defaults + values)
+                .run(context -> {
+                    var prices = Objects.requireNonNull(context.getBean(org.springframework.cache.CacheManager.class)
+                            .getCache("prices"));
+                    var keys = IntStream.range(0, 10).boxed().toList();
+
+                    keys.forEach(key -> prices.get(key, () -> "3"));
+
+                    assertThat(keys).filteredOn(key -> prices.get(key) != null).hasSizeBetween(1, 5);
+                    store.advance(Duration.ofHours(2));
+                    assertThat(keys).allMatch(key -> prices.get(key) == null);
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"local", "shared"})
+    void ehcaches_file_may_declare_springs_type_of_keys(String values) {
+        application("jcache", "spring.cache.jcache.config=classpath:shop-caches.xml concord.client.values=" + values)
+                .run(context -> {
+                    var shelves = Objects.requireNonNull(context.getBean(org.springframework.cache.CacheManager.class)
+                            .getCache("shelves"));
+                    for (var key : List.of(SimpleKey.EMPTY, new SimpleKey("novels", 2))) {
+                        shelves.get(key, () -> List.of("Dune"));
+                        assertThat(shelves.get(key, Object.class)).isEqualTo(List.of("Dune"));
+
+                        shelves.evict(key);
+
+                        assertThat(shelves.get(key)).isNull();
+                    }
+                });
+    }
+
+    @Test
+    void hibernate_gets_a_manager_with_its_file_and_the_starters_settings() {
+        application("", "concord.client.cache-names[0]=codes concord.client.cache-names[1]=buckets")
+                .run(context -> {
+                    var settings = new HashMap<String, Object>(Map.of(
+                            "hibernate.cache.region.factory_class",
+                            "jcache",
+                            "hibernate.javax.cache.uri",
+                            "classpath://shop-caches.xml"));
+
+                    new HibernateCaches(context).customize(settings);
+
+                    try (var manager = (CacheManager) Objects.requireNonNull(settings.get(MANAGER))) {
+                        assertThat(manager.getCacheNames())
+                                .containsExactlyInAnyOrder("prices", "shelves", "codes", "buckets");
+                    }
+                });
     }
 
     private ApplicationContextRunner application(String type, String settings) {
