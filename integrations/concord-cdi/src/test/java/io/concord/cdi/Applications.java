@@ -16,6 +16,10 @@ final class Applications {
     private Applications() {}
 
     static SeContainer start(Map<String, String> settings, Class<?>... beans) {
+        return prepare(settings, beans).initialize();
+    }
+
+    static SeContainerInitializer prepare(Map<String, String> settings, Class<?>... beans) {
         var configs = ConfigProviderResolver.instance();
         configs.releaseConfig(configs.getConfig());
         configs.registerConfig(
@@ -28,7 +32,6 @@ final class Applications {
         return SeContainerInitializer.newInstance()
                 .disableDiscovery()
                 .addExtensions(new ConcordExtension())
-                .addBeanClasses(beans)
-                .initialize();
+                .addBeanClasses(beans);
     }
 }

@@ -10,13 +10,17 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBean;
+import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.interceptor.Interceptor;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -37,6 +41,9 @@ import javax.cache.annotation.CacheResult;
 
 /** Binds the interceptor to the methods with annotations of JSR-107, and adds the beans of this module. */
 public class ConcordExtension implements Extension {
+    private static final System.Logger LOG = System.getLogger(ConcordExtension.class.getName());
+    private static final String PAYARA_PRODUCER = "fish.payara.cdi.jsr107.JSR107Producer";
+
     private final Map<Site, List<Operation>> operations = new ConcurrentHashMap<>();
     private final Set<Type> ofApplication = ConcurrentHashMap.newKeySet();
     private final AllowedClasses allowed = new AllowedClasses();
@@ -62,6 +69,17 @@ public class ConcordExtension implements Extension {
         if (Modifier.isAbstract(type.getJavaClass().getModifiers())) {
             return;
         }
+        if (type.isAnnotationPresent(Interceptor.class)
+                && !Operation.annotations(type).isEmpty()) {
+            // Another implementation of the annotations would answer from its own cache, which no eviction of Concord
+            // reaches.
+            found.veto();
+            LOG.log(
+                    Level.INFO,
+                    "concord-cdi replaces the interceptor "
+                            + type.getJavaClass().getName());
+            return;
+        }
         for (var method : found.configureAnnotatedType().methods()) {
             var declared = Operation.of(type, method.getAnnotated());
             if (!declared.isEmpty()) {
@@ -70,6 +88,20 @@ public class ConcordExtension implements Extension {
                         new Site(type.getJavaClass(), method.getAnnotated().getJavaMember()), declared);
                 declared.forEach(operation -> allowed.add(type.getJavaClass(), operation.storedTypes()));
             }
+        }
+    }
+
+    /** Removes Payara's beans of JSR-107, because a {@code remove} through them would leave a stale value in Concord. */
+    void removeBeanOfServer(@Observes ProcessBeanAttributes<?> found) {
+        if (found.getAnnotated() instanceof AnnotatedMethod<?> producer
+                && producer.getDeclaringType().getJavaClass().getName().equals(PAYARA_PRODUCER)
+                && producer.getBaseType().getTypeName().startsWith("javax.cache.")) {
+            found.veto();
+            LOG.log(
+                    Level.INFO,
+                    "concord-cdi removes Payara's bean of the type "
+                            + producer.getBaseType().getTypeName()
+                            + "; inject Concord's CacheManager, or a Cache with @" + NamedCache.class.getName());
         }
     }
 

@@ -81,7 +81,7 @@ final class Operation implements CacheMethodDetails<Annotation> {
                 .toList();
     }
 
-    private static List<Annotation> annotations(Annotated place) {
+    static List<Annotation> annotations(Annotated place) {
         return KINDS.stream()
                 .filter(place::isAnnotationPresent)
                 .<Annotation>map(place::getAnnotation)
