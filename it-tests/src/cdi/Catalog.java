@@ -15,6 +15,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import javax.cache.Cache;
+import javax.cache.CacheManager;
 import javax.cache.Caching;
 import javax.cache.annotation.CacheDefaults;
 import javax.cache.annotation.CacheKey;
@@ -23,10 +24,12 @@ import javax.cache.annotation.CacheRemove;
 import javax.cache.annotation.CacheResult;
 import javax.cache.annotation.CacheValue;
 
-/** The application of CdiIT. {@code /catalog/tea?put=1&get=2} runs these steps for the item, and answers with what they read. */
+/** The application of CdiContract. {@code /catalog/tea?put=1&get=2} runs these steps for the item, and answers with what they read. */
 @WebServlet("/catalog/*")
 public class Catalog extends HttpServlet {
     @Inject Prices prices;
+    @Inject Stock stock;
+    @Inject CacheManager manager;
     @Inject UserTransaction transaction;
     @Inject Concord concord;
 
@@ -68,12 +71,18 @@ public class Catalog extends HttpServlet {
                             .join());
                     case "put" -> prices.put(item, new Price(words[1]));
                     case "remove" -> prices.remove(item);
+                    case "remove-directly" -> manager.getCache("prices").remove(item);
+                    case "count" -> read.add(stock.count(item, words[1]));
+                    case "sell" -> stock.sell(item);
                     case "begin" -> transaction.begin();
                     case "doom" -> transaction.setRollbackOnly();
                     case "commit" -> transaction.commit();
                     case "rollback" -> transaction.rollback();
                     case "create" -> read.add(concord.createNamespace(item));
-                    case "names" -> read.add(Caching.getCachingProvider().getCacheManager().getCacheNames());
+                    case "provider" -> read.add(Caching.getCachingProvider().getClass().getSimpleName());
+                    case "names" -> read.add(Caching.getCachingProvider("io.concord.jcache.ConcordCachingProvider")
+                            .getCacheManager()
+                            .getCacheNames());
                     default -> throw new IllegalArgumentException(step);
                 }
             }

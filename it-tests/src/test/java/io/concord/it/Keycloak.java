@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,7 @@ final class Keycloak implements AutoCloseable {
 
     /** @param node the address to which a login may return */
     void start(URI node) throws IOException {
-        unpack();
+        Artifacts.unpack("org.keycloak:keycloak-quarkus-dist:" + VERSION + ":zip", directory);
         Files.deleteIfExists(log);
         Files.copy(
                 Clusters.projectHome().resolve("it-tests/src/test/resources/keycloak-realm.json"),
@@ -55,16 +54,6 @@ final class Keycloak implements AutoCloseable {
                 "--db=dev-mem",
                 "--http-host=" + address.getHost(),
                 "--http-port=" + address.getPort()));
-    }
-
-    private void unpack() throws IOException {
-        var maven = new Shell(Map.of("PROJECT", Clusters.projectHome().toString(), "TO", directory.toString()))
-                .start(
-                        "cd \"$PROJECT\" && exec ./mvnw -q -N dependency:unpack -DoutputDirectory=\"$TO\" -DmarkersDirectory=\"$TO\""
-                                + " -Dartifact=org.keycloak:keycloak-quarkus-dist:" + VERSION
-                                + ":zip")
-                .await(Duration.ofMinutes(10));
-        assertThat(maven.exitCode()).as(maven.out() + maven.err()).isZero();
     }
 
     void awaitReady() {

@@ -1,6 +1,7 @@
 package io.concord.it.liberty;
 
 import io.concord.config.ConcordConfigSourceProvider;
+import io.concord.it.ApplicationServer;
 import io.concord.it.Clusters;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -9,17 +10,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import javax.cache.Caching;
 
 /** An Open Liberty server that runs the {@link Shop}, or another application. */
-final class ShopServer implements AutoCloseable {
-    static final Path CLIENT = Path.of(System.getProperty("client.jar", ""));
+final class ShopServer implements ApplicationServer {
     private static final String APPLICATION =
             "<server><webApplication location=\"shop.war\" contextRoot=\"/\"/></server>";
 
@@ -62,9 +60,7 @@ final class ShopServer implements AutoCloseable {
                 """.formatted(port, home.resolveSibling("ltpa.keys")));
         addApplication();
         var files = server.resolve("apps/shop.war/WEB-INF");
-        var libraries = Files.createDirectories(files.resolve("lib"));
-        Files.copy(CLIENT, libraries.resolve("concord-jcache-client.jar"));
-        Files.copy(jar(Caching.class), libraries.resolve("cache-api.jar"));
+        ApplicationServer.addClient(files);
         application.install(files);
         var builder = new ProcessBuilder(
                         Clusters.libertyHome().resolve("bin/server").toString(), "run", "shop")
@@ -86,23 +82,20 @@ final class ShopServer implements AutoCloseable {
                 Files.copy(bytes, file);
             }
         }
-        Files.copy(jar(ConcordConfigSourceProvider.class), files.resolve("lib/concord-config.jar"));
-    }
-
-    private static Path jar(Class<?> type) {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().getPath());
+        Files.copy(ApplicationServer.jar(ConcordConfigSourceProvider.class), files.resolve("lib/concord-config.jar"));
     }
 
     private Path application() {
         return home.resolve("servers/shop/configDropins/overrides/application.xml");
     }
 
-    void addApplication() throws IOException {
+    @Override
+    public void addApplication() throws IOException {
         Files.writeString(application(), APPLICATION);
     }
 
-    /** Stops the application while the server goes on. */
-    void removeApplication() throws IOException {
+    @Override
+    public void removeApplication() throws IOException {
         Files.writeString(application(), "<server/>");
     }
 
@@ -125,26 +118,17 @@ final class ShopServer implements AutoCloseable {
     }
 
     HttpResponse<String> get(HttpClient browser, String path) throws IOException, InterruptedException {
-        var uri = URI.create("http://127.0.0.1:" + port + path);
-        return browser.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+        return browser.send(HttpRequest.newBuilder(uri(path)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Returns the number of threads of Concord's client in the server. */
-    long clientThreads() throws IOException, InterruptedException {
-        var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        var dump = new ProcessBuilder(List.of(jcmd, Long.toString(javaProcess().pid()), "Thread.print"))
-                .redirectErrorStream(true)
-                .start();
-        var text = new String(dump.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        dump.waitFor();
-        if (!text.contains("Full thread dump")) {
-            throw new IOException(text);
-        }
-        return text.lines().filter(line -> line.startsWith("\"concord-")).count();
+    @Override
+    public URI uri(String path) {
+        return URI.create("http://127.0.0.1:" + port + path);
     }
 
-    /** Returns the process of the server itself, which may be a child of its start command. */
-    private ProcessHandle javaProcess() {
+    /** The JVM may be a child of the start command. */
+    @Override
+    public ProcessHandle javaProcess() {
         return process.descendants().reduce((parent, child) -> child).orElse(process.toHandle());
     }
 
