@@ -7,6 +7,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
@@ -39,8 +41,17 @@ final class Application {
     private final List<Catalogue> instances;
 
     Application(String name, Supplier<CacheManager> managers) {
+        this(name, database -> springInstance(name, managers.get(), database));
+    }
+
+    /** Takes a function that creates an instance for a database. */
+    Application(String name, Function<LongFunction<Product>, Catalogue> newInstance) {
         this.name = name;
-        this.instances = List.of(instance(managers.get()), instance(managers.get()));
+        this.instances = List.of(newInstance.apply(this::query), newInstance.apply(this::query));
+    }
+
+    static boolean isReadOnce(long id) {
+        return id >= 2 * KEYS;
     }
 
     String name() {
@@ -54,18 +65,18 @@ final class Application {
             return new AbstractCacheResolver(manager) {
                 @Override
                 protected List<String> getCacheNames(CacheOperationInvocationContext<?> call) {
-                    return call.getArgs()[0] instanceof Long id && id < 2 * KEYS ? known : misses;
+                    return call.getArgs()[0] instanceof Long id && !isReadOnce(id) ? known : misses;
                 }
             };
         }
     }
 
-    private Catalogue instance(CacheManager manager) {
+    private static Catalogue springInstance(String name, CacheManager manager, LongFunction<Product> database) {
         var cache = name.replaceAll("\\W", "");
         var context = new AnnotationConfigApplicationContext();
         Beans.enableCaching(context, manager);
         context.registerBean(Names.class, () -> new Names(manager, List.of(cache), List.of(cache + "-misses")));
-        context.registerBean(Catalogue.class, () -> new Catalogue(this::query));
+        context.registerBean(Catalogue.class, () -> new Catalogue(database));
         context.refresh();
         return context.getBean(Catalogue.class);
     }

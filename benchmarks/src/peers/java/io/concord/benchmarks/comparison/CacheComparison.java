@@ -3,7 +3,6 @@ package io.concord.benchmarks.comparison;
 import io.concord.benchmarks.comparison.Application.Work;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.LongAdder;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 
 /** Compares a method with {@code @Cacheable} on Concord, Redis, Hazelcast and Caffeine: calls a second, and stale answers. */
@@ -37,7 +36,7 @@ public final class CacheComparison {
                 new Application("Hazelcast, near cache", () -> CacheManagers.hazelcast(hazelcast, true)));
         // Caffeine shares nothing between the instances. It only shows the limit for hits.
         var all = new ArrayList<>(shared);
-        all.add(new Application("Caffeine", CaffeineCacheManager::new));
+        all.add(new Application("Caffeine", () -> new CaffeineCacheManager()));
         System.err.println("Filling the caches ...");
         for (var application : all) {
             application.fill(turns);
@@ -52,32 +51,11 @@ public final class CacheComparison {
 
     private static List<Trial> trials(Workload workload, List<Application> applications) {
         return applications.stream()
-                .<Trial>map(application -> new CacheTrial(application, workload))
+                .<Trial>map(application -> new CacheTrial(
+                        workload.title(),
+                        application.name(),
+                        workload.callers(),
+                        caller -> application.call(workload.work(), caller)))
                 .toList();
-    }
-
-    private static final class CacheTrial extends Trial {
-        private final Application application;
-        private final Workload workload;
-        private final LongAdder stale = new LongAdder();
-
-        CacheTrial(Application application, Workload workload) {
-            super(workload.callers());
-            this.application = application;
-            this.workload = workload;
-        }
-
-        @Override
-        void call(int caller) {
-            if (!application.call(workload.work(), caller)) {
-                stale.increment();
-            }
-        }
-
-        @Override
-        void report(Table table) {
-            var note = stale.sum() == 0 ? "" : ", **" + Table.number(100.0 * stale.sum() / calls()) + " % stale**";
-            table.put(workload.title(), application.name(), rate() + note);
-        }
     }
 }

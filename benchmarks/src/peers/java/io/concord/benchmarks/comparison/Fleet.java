@@ -1,7 +1,8 @@
 package io.concord.benchmarks.comparison;
 
+import static org.awaitility.Awaitility.await;
+
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ final class Fleet {
         this.newInstance = newInstance;
     }
 
-    void growTo(int size) throws InterruptedException {
+    void growTo(int size) {
         while (instances.size() < size) {
             var added = newInstance.get();
             instances.add(added);
@@ -42,22 +43,26 @@ final class Fleet {
     }
 
     /** Keeps the instances subscribed. An instance without a lease would cost Concord nothing. */
-    void awaitHits() throws InterruptedException {
+    void awaitHits() {
         for (var instance : instances) {
             awaitHit(instance);
         }
     }
 
-    private void awaitHit(FleetInstance instance) throws InterruptedException {
-        var deadline = Instant.now().plus(HIT_TIMEOUT);
-        while (!instance.holds(CONSTANT_KEY)) {
-            if (Instant.now().isAfter(deadline)) {
-                throw new IllegalStateException("an instance of " + product + " has had no hit for "
-                        + HIT_TIMEOUT.toSeconds() + " s; lower benchmark.instances");
-            }
-            instance.load(List.of(CONSTANT_KEY));
-            Thread.sleep(5);
-        }
+    private void awaitHit(FleetInstance instance) {
+        await("a hit in an instance of " + product + "; if it times out, lower benchmark.instances")
+                .atMost(HIT_TIMEOUT)
+                .pollInSameThread()
+                .dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> {
+                    boolean holds = instance.holds(CONSTANT_KEY);
+                    if (!holds) {
+                        instance.load(List.of(CONSTANT_KEY));
+                    }
+                    return holds;
+                });
     }
 
     /** Returns this many keys that the first instances hold. The caller removes each key that it evicts. */
