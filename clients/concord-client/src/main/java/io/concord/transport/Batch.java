@@ -42,6 +42,7 @@ final class Batch {
         // A server of an earlier release refuses a whole batch with an operation that it does not know.
         if (!operations.isEmpty()
                 && (operations.get(0).opensCache() != pending.opensCache()
+                        || separates(pending)
                         || operations.get(0).needsFifthLevel()
                         || pending.needsFifthLevel()
                         || (!mixesLevels && operations.get(0).needsFourthLevel() != pending.needsFourthLevel()))) {
@@ -49,6 +50,11 @@ final class Batch {
         }
         bytes += size;
         return operations.add(pending);
+    }
+
+    /** Returns whether only one of the batch and the operation replaces by value. No format level proves that a member can do that. */
+    boolean separates(PendingOperation pending) {
+        return !operations.isEmpty() && operations.get(0).isReplace() != pending.isReplace();
     }
 
     /** An empty batch has room for as many as will ever fit. */

@@ -55,6 +55,9 @@ record Generation(int number, String clusterId) {
                     put.returning(),
                     put.tags());
         }
+        if (change instanceof DataOperation.Replace replace) {
+            return new DataOperation.Replace(replace.put(), replace.expected(), 0);
+        }
         if (change instanceof DataOperation.Delete delete) {
             return new DataOperation.Delete(delete.at(), withoutRevisions(delete.precondition()), delete.returning());
         }

@@ -129,13 +129,18 @@ final class OperationQueue {
      * #settle}.
      */
     void takeInto(Batch batch) {
+        var skipped = new ArrayList<Lane>();
         while (!ready.isEmpty()) {
             var lane = ready.getFirst();
             if (remains(lane) && !take(lane, batch)) {
-                break;
+                if (!batch.separates(lane.operations.getFirst())) {
+                    break;
+                }
+                skipped.add(lane);
             }
             ready.removeFirst();
         }
+        resume(skipped);
         inFlight += batch.operations().size();
     }
 

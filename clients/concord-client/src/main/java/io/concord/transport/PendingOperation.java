@@ -131,6 +131,10 @@ final class PendingOperation {
         return operation instanceof BatchOperation.Write;
     }
 
+    boolean isReplace() {
+        return operation instanceof BatchOperation.Write write && write.change() instanceof DataOperation.Replace;
+    }
+
     boolean opensCache() {
         return operation instanceof BatchOperation.Write write && write.change() instanceof DataOperation.OpenCache;
     }

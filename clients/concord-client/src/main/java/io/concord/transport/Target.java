@@ -98,6 +98,14 @@ record Target(@Nullable Namespace namespace, @Nullable EntryName entry, long byt
         @Override
         public Target write(BatchOperation.Write write) {
             var change = write.change() instanceof DataOperation.Fill fill ? fill.put() : write.change();
+            if (change instanceof DataOperation.Replace replace) {
+                return entry(
+                        replace.at(),
+                        contentBytes(replace.put())
+                                + replace.expected().size()
+                                + replace.expected().contentType().length(),
+                        1);
+            }
             if (change instanceof DataOperation.Invalidate invalidate) {
                 return entry(invalidate.at(), invalidate.tags().bytes(), 0);
             }

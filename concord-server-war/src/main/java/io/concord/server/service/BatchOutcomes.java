@@ -17,7 +17,7 @@ final class BatchOutcomes {
     /** Returns the outcome of a write for its client. */
     static Outcome of(Outcome outcome) {
         if (outcome instanceof DataOutcome.Executed executed) {
-            // Get-and-touch is a transaction, and its last step reads the entry.
+            // Get-and-touch and replace are transactions, whose last step has the outcome.
             return executed.outcomes().get(executed.outcomes().size() - 1);
         }
         if (outcome instanceof Refusal.StepRefused refused) {

@@ -14,6 +14,7 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.core.protocol.batch.BatchResponse;
+import io.concord.core.protocol.batch.WriterClaims;
 import io.concord.core.state.KeyspaceView;
 import io.concord.server.service.cache.Claims;
 import java.util.ArrayList;
@@ -208,7 +209,7 @@ public final class BatchService {
                 all = all.thenCombine(claims.decide(claim), (list, loads) -> {
                     if (!loads) {
                         list.set(position, Reply.first(new BatchOutcome.Loading(found.revision())));
-                    } else if (claim.millis() > 0) {
+                    } else if (claim.millis() > 0 && !WriterClaims.contains(claim)) {
                         store.cacheUse().claimed(claim.at());
                     }
                     return list;

@@ -158,6 +158,21 @@ class BatchServiceTest {
     }
 
     @Test
+    void a_replace_requires_the_value_of_an_entry_that_was_not_created_again() {
+        var one = (DataOperation.Put) put("k", 1);
+        var two = (DataOperation.Put) put("k", 2);
+
+        var outcomes = outcomes(
+                write("r-1", one),
+                write("r-2", new DataOperation.Replace(two, one.value(), 1)),
+                write("r-3", new DataOperation.Replace(two, one.value(), 1)),
+                write("r-4", new DataOperation.Replace(one, two.value(), 0)));
+
+        assertThat(outcomes.get(1)).isInstanceOf(DataOutcome.Written.class);
+        assertThat(outcomes.subList(2, 4)).hasOnlyElementsOfType(Refusal.PreconditionFailed.class);
+    }
+
+    @Test
     void a_failure_of_the_log_fails_each_write_but_no_read() {
         log.failure = new IndeterminateException("no answer");
 

@@ -53,6 +53,9 @@ final class NodeCaches implements AutoCloseable {
     private final ClaimExchange claims;
     private final Supplier<List<Command.Evict>> choice;
 
+    /** Whether the last known leader is another member. */
+    private volatile boolean followsOther;
+
     NodeCaches(RaftMember member, RaftLog log, Cluster cluster, ReportsHost host) {
         this.member = member;
         this.log = log;
@@ -109,6 +112,11 @@ final class NodeCaches implements AutoCloseable {
     /** Reports this node's reads, and notices lower limits and the growth of other data. Called periodically. */
     void pulse() {
         claimed.dropExpired();
+        var status = member.status();
+        followsOther = !status.leads() && (followsOther || status.leader() != null);
+        if (followsOther) {
+            claimed.awaitRenewals();
+        }
         var reports = use.takeReports();
         if (!reports.isEmpty()) {
             member.peers().sendToOthers(new PeerMessage.Reads(reports));

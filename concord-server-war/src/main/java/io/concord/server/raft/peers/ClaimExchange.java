@@ -1,6 +1,7 @@
 package io.concord.server.raft.peers;
 
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.core.protocol.batch.WriterClaims;
 import io.concord.server.service.cache.ClaimTable;
 import io.concord.server.service.cache.Claims;
 import java.util.Map;
@@ -45,13 +46,14 @@ public final class ClaimExchange implements Claims {
         if (leader.isEmpty()) {
             return CompletableFuture.completedFuture(table.decide(claim));
         }
+        boolean withoutAnswer = !WriterClaims.contains(claim);
         long id = ids.incrementAndGet();
         var answer = new CompletableFuture<Boolean>();
         waiting.put(id, answer);
         if (!sender.sendTo(leader.get(), new PeerMessage.Claim(id, claim))) {
-            answer.complete(true);
+            answer.complete(withoutAnswer);
         }
-        return answer.completeOnTimeout(true, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        return answer.completeOnTimeout(withoutAnswer, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .whenCompleteAsync((loads, failure) -> waiting.remove(id), answers);
     }
 

@@ -9,6 +9,6 @@ public interface Claims {
     /** Lets every client load. */
     Claims NONE = claim -> CompletableFuture.completedFuture(true);
 
-    /** Completes with whether the client should load. Never fails: in doubt it loads. */
+    /** Completes with whether the client should load. Never fails: without a decision, a loader runs and a writer waits. */
     CompletionStage<Boolean> decide(BatchOperation.Claim claim);
 }

@@ -53,6 +53,7 @@ import java.util.function.ToIntFunction;
  * 45   41   subscribe, relayed: as subscribe
  * 46        evict tag within:   string tag, bool quiet, u16 count, string namespaces
  *      19   get and touch:      name, expiry
+ *      42   replace:            i64 since revision, expected value, bool has tags, the fields of a put without or with tags
  * </pre>
  */
 public final class DataFormat {
@@ -87,7 +88,8 @@ public final class DataFormat {
         INVALIDATE(43, 40),
         SUBSCRIBE_RELAYED(45, 41),
         EVICT_TAG_WITHIN(46, NONE),
-        GET_AND_TOUCH(NONE, 19);
+        GET_AND_TOUCH(NONE, 19),
+        REPLACE(NONE, 42);
 
         private static final List<Type> ALL = List.of(values());
 
@@ -131,6 +133,11 @@ public final class DataFormat {
      * @param head writes the tag, and what a batch has between it and the rest
      */
     public static ByteWriter writeInBatch(DataOperation.Change change, IntFunction<ByteWriter> head) {
+        if (change instanceof DataOperation.Replace replace) {
+            var out = EntryFormat.writeValue(
+                    head.apply(Type.REPLACE.inBatch).i64(replace.sinceRevision()), replace.expected());
+            return new Writer(type -> out.bool(type == Type.PUT_WITH_TAGS)).put(replace.put());
+        }
         return change instanceof DataOperation.GetAndTouch both
                 ? ExpiryFormat.write(
                         EntryFormat.writeName(head.apply(Type.GET_AND_TOUCH.inBatch), both.at()), both.expiry())
@@ -173,6 +180,11 @@ public final class DataFormat {
             case FILL -> {
                 long stamp = in.i64();
                 yield new DataOperation.Fill(readPut(in, in.bool()), stamp);
+            }
+            case REPLACE -> {
+                long since = in.i64();
+                var expected = EntryFormat.readValue(in);
+                yield new DataOperation.Replace(readPut(in, in.bool()), expected, since);
             }
             case HOLD -> LoanFormat.readHold(in);
             case SUBSCRIBE, SUBSCRIBE_RELAYED ->

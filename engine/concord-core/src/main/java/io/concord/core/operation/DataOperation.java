@@ -1,5 +1,6 @@
 package io.concord.core.operation;
 
+import io.concord.core.model.Comparison;
 import io.concord.core.model.EntryName;
 import io.concord.core.model.Evictable;
 import io.concord.core.model.Expiry;
@@ -41,6 +42,7 @@ public sealed interface DataOperation extends Operation
                     Touch,
                     Increment,
                     GetAndTouch,
+                    Replace,
                     DeleteRange,
                     DeleteTagged,
                     CreateNamespace,
@@ -188,6 +190,51 @@ public sealed interface DataOperation extends Operation
         public Transaction inLog() {
             var touch = new Touch(at, Precondition.none(), expiry);
             return new Transaction(List.of(), List.of(touch, new Get(at)), List.of());
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.transaction(inLog());
+        }
+    }
+
+    /**
+     * A put that requires the bytes of the present value. It can follow a write whose revision is still unknown, so one batch carries
+     * several updates of an entry. Fails like a precondition. The log has a transaction for it.
+     *
+     * @param sinceRevision the entry must have existed at this revision, and ever since
+     */
+    record Replace(Put put, Value expected, long sinceRevision) implements Change, OnEntry {
+        private static final Value EMPTY = Value.of(new byte[0], "text/plain");
+
+        @Override
+        public EntryName at() {
+            return put.at();
+        }
+
+        @Override
+        public boolean returning() {
+            return put.returning();
+        }
+
+        @Override
+        public boolean grows() {
+            return true;
+        }
+
+        @Override
+        public Transaction inLog() {
+            var refused = new Put(at(), EMPTY, Precondition.revisionIn(), Expiry.never(), returning());
+            return new Transaction(
+                    List.of(
+                            new Comparison.Content(at(), Comparison.Relation.EQUAL, expected),
+                            new Comparison.Numeric(
+                                    at(),
+                                    Comparison.Field.CREATE_REVISION,
+                                    Comparison.Relation.LESS,
+                                    sinceRevision + 1)),
+                    List.of(put),
+                    List.of(refused));
         }
 
         @Override

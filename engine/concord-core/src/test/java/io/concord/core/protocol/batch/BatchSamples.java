@@ -110,6 +110,13 @@ final class BatchSamples {
         changes.put("touch", new DataOperation.Touch(ALICE, Precondition.none(), Expiry.never()));
         changes.put("invalidate", new DataOperation.Invalidate(ALICE, Tags.NONE, 5));
         changes.put("get-and-touch", new DataOperation.GetAndTouch(ALICE, Expiry.after(1_000)));
+        changes.put(
+                "replace",
+                new DataOperation.Replace(
+                        new DataOperation.Put(
+                                ALICE, HELLO, Precondition.none(), Expiry.kept(), true, Tags.of("team:a")),
+                        HELLO,
+                        7));
         changes.put("increment", new DataOperation.Increment(ALICE, -2, 100, Expiry.kept()));
         changes.put("delete-range", new DataOperation.DeleteRange(USERS, KeyRange.prefix("a"), false));
         changes.put("delete-range-quiet", new DataOperation.DeleteRange(USERS, KeyRange.ALL, true));
