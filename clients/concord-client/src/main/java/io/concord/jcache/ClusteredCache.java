@@ -152,7 +152,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
 
     @Override
     public boolean compareAndSet(K key, long expectedRevision, V newValue) {
-        return await(call -> new Conditions<>(call).compareAndSet(key, expectedRevision, newValue));
+        return noteHit(key, await(call -> new Conditions<>(call).compareAndSet(key, expectedRevision, newValue)));
     }
 
     @Override

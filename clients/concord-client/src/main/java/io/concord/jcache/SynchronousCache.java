@@ -10,6 +10,7 @@ import io.concord.core.model.KeyRange;
 import io.concord.core.model.Tags;
 import io.concord.jcache.processor.Invocations;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -54,19 +55,41 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
     @Override
     public V get(K key) {
         var local = open.local().read(key);
-        return local != null
+        var value = local != null
                 ? local
                 : await(call -> new Reads<>(call).read(key)).value();
+        noteRead(key, value != null);
+        return value;
+    }
+
+    /** Remembers a miss for the put that may follow. Returns whether the read was a hit. */
+    private boolean noteRead(K key, boolean isHit) {
+        if (!noteHit(key, isHit)) {
+            open.wiring().missed(List.of(key));
+        }
+        return isHit;
+    }
+
+    /** Forgets this thread's miss if the thread has found an entry since. Returns whether it has. */
+    final boolean noteHit(K key, boolean isHit) {
+        if (isHit) {
+            open.wiring().misses().take(key);
+        }
+        return isHit;
     }
 
     @Override
     public Map<K, V> getAll(Set<? extends K> keys) {
-        return await(call -> new Reads<>(call).getAll(keys));
+        Map<K, V> found = await(call -> new Reads<>(call).getAll(keys));
+        found.keySet().forEach(open.wiring().misses()::take);
+        open.wiring()
+                .missed(keys.stream().filter(key -> !found.containsKey(key)).toList());
+        return found;
     }
 
     @Override
     public boolean containsKey(K key) {
-        return await(call -> new Reads<>(call).containsKey(key));
+        return noteRead(key, await(call -> new Reads<>(call).containsKey(key)));
     }
 
     @Override
@@ -104,7 +127,7 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
 
     @Override
     public boolean remove(K key, V oldValue) {
-        return await(call -> new Removals<>(call).remove(key, oldValue));
+        return noteHit(key, await(call -> new Removals<>(call).remove(key, oldValue)));
     }
 
     @Override
@@ -114,17 +137,20 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
 
     @Override
     public boolean replace(K key, V oldValue, V newValue) {
-        return await(call -> new Conditions<>(call).replace(key, oldValue, newValue));
+        return noteHit(key, await(call -> new Conditions<>(call).replace(key, oldValue, newValue)));
     }
 
     @Override
     public boolean replace(K key, V value) {
-        return await(call -> new Conditions<>(call).replace(key, value));
+        return noteHit(key, await(call -> new Conditions<>(call).replace(key, value)));
     }
 
     @Override
     public V getAndReplace(K key, V value) {
-        return await(call -> new Conditions<>(call).getAndReplace(key, value)).value();
+        var before =
+                await(call -> new Conditions<>(call).getAndReplace(key, value)).value();
+        noteHit(key, before != null);
+        return before;
     }
 
     @Override

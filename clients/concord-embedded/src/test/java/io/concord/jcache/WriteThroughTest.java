@@ -165,7 +165,7 @@ class WriteThroughTest {
     }
 
     @Test
-    void a_replace_that_another_jvm_overtakes_leaves_the_writer_with_a_value_that_is_not_stored() {
+    void a_replace_that_another_jvm_overtakes_without_a_claim_removes_the_entry() {
         cache.put("alice", "a");
         database.heard.clear();
         database.onWrite = onceTheirs("alice", "b");
@@ -173,7 +173,7 @@ class WriteThroughTest {
         assertThat(cache.replace("alice", "a", "c")).isFalse();
 
         assertThat(database.heard).containsExactly("alice=c");
-        assertThat(cache.get("alice")).isEqualTo("b");
+        assertThat(cache.get("alice")).isNull();
     }
 
     @Test

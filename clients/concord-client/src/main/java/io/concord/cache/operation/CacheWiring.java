@@ -1,14 +1,16 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.statistics.CacheStatistics;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 
 /**
  * The components that the operations of one cache use.
  *
- * @param lanes order the changes of a key by entry processors and through the writer
+ * @param lanes order the changes of a key through the writer
  * @param delivered completes once the synchronous listeners were notified of everything up to a revision
  * @param timeout how long an operation may be retried because other writers change the entry first
  */
@@ -21,7 +23,39 @@ public record CacheWiring<K, V>(
         KeyLanes lanes,
         CacheStatistics statistics,
         LongFunction<CompletionStage<Void>> delivered,
-        Duration timeout) {
+        Duration timeout,
+        OperationState state) {
+
+    public CacheWiring(
+            Arguments<K, V> arguments,
+            EntryStore<K, V> store,
+            ExpiryRules expiry,
+            ReadThrough<K, V> loader,
+            WriteThrough<K, V> writer,
+            KeyLanes lanes,
+            CacheStatistics statistics,
+            LongFunction<CompletionStage<Void>> delivered,
+            Duration timeout) {
+        this(arguments, store, expiry, loader, writer, lanes, statistics, delivered, timeout, new OperationState());
+    }
+
+    /** Returns the misses after which a put counts as a load. */
+    public DirectMisses misses() {
+        return state.misses;
+    }
+
+    /** Returns whether the cache may drop a put that follows a miss. A writer makes each put a change. */
+    boolean putsCanBeLoads() {
+        return store.opening().isEvictable() && !writer.isConfigured();
+    }
+
+    /** Remembers misses of this thread for the puts that may follow. */
+    public void missed(Collection<?> keys) {
+        long stamp = store.connection().stamp();
+        if (stamp != 0 && putsCanBeLoads()) {
+            state.misses.missedFirst(keys, stamp);
+        }
+    }
 
     /** Returns a copy for an operation that treats an undecodable value as a miss, whatever the setting. */
     public CacheWiring<K, V> withUnreadableAsMiss() {
@@ -29,7 +63,8 @@ public record CacheWiring<K, V>(
     }
 
     public CacheWiring<K, V> with(EntryStore<K, V> other) {
-        return new CacheWiring<>(arguments, other, expiry, loader, writer, lanes, statistics, delivered, timeout);
+        return new CacheWiring<>(
+                arguments, other, expiry, loader, writer, lanes, statistics, delivered, timeout, state);
     }
 
     /** Returns a copy without a loader and a writer. Its statistics count only for operators. */

@@ -20,8 +20,17 @@ import org.jspecify.annotations.Nullable;
  * the waiting thread is the executor.
  *
  * @param timeout how much time an operation of the store has; less than the full time after a wait in {@link KeyLanes}
+ * @param writing null unless the call has its turn at the writer
  */
-public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeout) {
+public record Call<K, V>(
+        CacheWiring<K, V> wiring,
+        Caller where,
+        Duration timeout,
+        @Nullable WriterTurn<V> writing) {
+
+    public Call(CacheWiring<K, V> wiring, Caller where, Duration timeout) {
+        this(wiring, where, timeout, null);
+    }
 
     /** Creates a call that has the full time left. */
     public Call(CacheWiring<K, V> wiring, Caller where) {
@@ -32,15 +41,34 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
         return wiring.store().on(where, timeout);
     }
 
+    /** Returns operations that ignore an interrupt, and complete on a thread of the connection. They must decode no value. */
+    EntryStore.Access<K, V> detached() {
+        return wiring.store().on(Runnable::run, wiring.timeout());
+    }
+
+    /** Returns operations for which an undecodable value is a miss. */
+    EntryStore.Access<K, V> lenient() {
+        return wiring.store().withUnreadableAsMiss().on(where, timeout);
+    }
+
     /** Returns the stamp for a load that begins now; 0 if the cluster has no stamps. */
     public long stamp() {
         return wiring.store().connection().stamp();
     }
 
-    /** Returns the encoded key, after a check of the key. */
+    /** Returns the encoded key, after a check of the key. If its entry is known to be stale, submits the removal ahead of this call. */
     public Key name(K key) {
         wiring.arguments().key(key);
-        return wiring.store().keys().encode(key);
+        var name = wiring.store().keys().encode(key);
+        wiring.state().stale.removeAgain(this, name);
+        return name;
+    }
+
+    /** Like {@link #name}, for a change of the entry. A later put of this thread is no load any more. */
+    public Key nameToChange(K key) {
+        var name = name(key);
+        wiring.misses().take(key);
+        return name;
     }
 
     /**
@@ -75,26 +103,42 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
 
     /**
      * Starts a change of entries. Without a writer, it starts at once. With a writer, it starts after earlier changes of these
-     * keys in this JVM, so that the writer receives them in the order of the store.
+     * keys in all instances, so that the writer receives them in the order of the store.
      *
      * @param change receives this call with the remaining time
      */
     <R> CompletionStage<R> inTurn(Collection<Key> names, Function<Call<K, V>, CompletionStage<R>> change) {
-        return wiring.writer().isConfigured()
-                ? follow(names, turn -> turn.first(() -> change.apply(turn)))
-                : change.apply(this);
-    }
-
-    /**
-     * Starts a change after the earlier changes of these keys in the cache's lanes. It receives this call with the remaining
-     * time.
-     */
-    public <R> CompletionStage<R> follow(Collection<Key> names, Function<Call<K, V>, CompletionStage<R>> change) {
+        if (!wiring.writer().isConfigured()) {
+            return change.apply(this);
+        }
+        // A change that a writer or a processor starts could wait for its own claim.
+        var claimed = wiring.lanes().isBusy() ? List.<Key>of() : List.copyOf(names);
         return wiring.lanes()
                 .follow(
                         names,
                         new KeyLanes.Turn(where, timeout),
-                        left -> change.apply(new Call<>(wiring, where, left)));
+                        left -> WriterTurn.run(new Call<>(wiring, where, left), claimed, change));
+    }
+
+    /** Notes that the writer has changed these keys, so their entries must not stay as they are. */
+    void written(Collection<Key> names) {
+        if (writing != null) {
+            writing.written(names);
+        }
+    }
+
+    /** Notes that the entry has the writer's change. */
+    void stored(Key name) {
+        if (writing != null) {
+            writing.stored(name);
+        }
+    }
+
+    /** Updates an entry for a processor, after the earlier processors of the key in this instance. */
+    public <R> CompletionStage<OperationResult<R>> process(Key name, Function<EntryState<V>, Decision<R>> decide) {
+        return wiring.writer().isConfigured() || wiring.lanes().isBusy()
+                ? updateInTurn(name, decide)
+                : wiring.state().updates.add(this, name, decide);
     }
 
     /** Updates an entry, ordered as in {@link #inTurn}. */
@@ -108,11 +152,11 @@ public record Call<K, V>(CacheWiring<K, V> wiring, Caller where, Duration timeou
         // A CacheWriter is called before the store is, so the state must be current.
         return wiring.writer().isConfigured()
                 ? updateInTurn(name, decide)
-                : new EntryUpdate<>(access(), name, timeout, decide).runFromRecent(condition);
+                : new EntryUpdate<>(this, name, decide).runFromRecent(condition);
     }
 
     public <R> CompletionStage<OperationResult<R>> update(Key name, Function<EntryState<V>, Decision<R>> decide) {
-        return new EntryUpdate<>(access(), name, timeout, decide).run();
+        return new EntryUpdate<>(this, name, decide).run();
     }
 
     /** Returns the result once the synchronous listeners were notified of the change. */

@@ -23,18 +23,34 @@ public record Conditions<K, V>(Call<K, V> call) {
         long since = System.nanoTime();
         var name = call.name(key);
         var encoded = call.encoded(name, key, value, tags);
-        var done = call.leavesConditionsToStore()
-                ? byStore(
-                        name,
-                        encoded,
-                        Precondition.absent(),
-                        call.wiring().expiry().forCreation())
-                : call.updateInTurn(name, state -> creation(key, value, encoded, state));
+        var miss = call.wiring().misses().take(key);
+        var done = miss != null
+                ? afterMiss(name, encoded, miss.stamp())
+                : call.leavesConditionsToStore()
+                        ? byStore(
+                                name,
+                                encoded,
+                                Precondition.absent(),
+                                call.wiring().expiry().forCreation())
+                        : call.updateInTurn(name, state -> creation(key, value, encoded, state));
         return call.onceNotified(done.thenApply(change -> {
             call.wiring().statistics().get(!change.result().done(), since);
             call.wiring().statistics().puts(change.result().stored() ? 1 : 0, since);
             return new OperationResult<>(change.result().done(), change.revision());
         }));
+    }
+
+    private CompletionStage<OperationResult<Replacement<V>>> afterMiss(Key name, Content content, long stamp) {
+        var expiry = call.wiring().expiry().forCreation();
+        if (expiry.isEmpty()) {
+            return call.update(name, state -> Decision.leave(new Replacement<>(state, !state.isPresent(), false)));
+        }
+        return new LoadedPuts<>(call)
+                .putIfAbsent(name, new Step.Fill(content, expiry.get(), stamp), EntryState.absent())
+                .thenApply(written -> {
+                    boolean wasAbsent = !written.before().isPresent();
+                    return written.as(new Replacement<>(written.before(), wasAbsent, wasAbsent));
+                });
     }
 
     /** Completes with whether there was an entry to replace. */

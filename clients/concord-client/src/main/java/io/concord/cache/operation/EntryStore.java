@@ -2,6 +2,7 @@ package io.concord.cache.operation;
 
 import io.concord.cache.near.NearCache;
 import io.concord.cache.store.Caller;
+import io.concord.cache.store.Stages;
 import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Entry;
 import io.concord.core.model.EntryName;
@@ -55,6 +56,7 @@ public record EntryStore<K, V>(
         RecentEntries recent,
         @Nullable Type resultType) {
     private static final int PAGE_ENTRIES = 256;
+    private static final Value EMPTY = Value.of(new byte[0], "text/plain");
     private static final DataOutcome.Found MISS = new DataOutcome.Found(0, Optional.empty());
 
     public EntryStore(
@@ -114,7 +116,7 @@ public record EntryStore<K, V>(
                 new UnavailableException("the calling thread was interrupted; nothing was changed", null));
     }
 
-    private EntryName at(Key key) {
+    EntryName at(Key key) {
         return new EntryName(namespace, key);
     }
 
@@ -140,10 +142,17 @@ public record EntryStore<K, V>(
          * may have an older one: if the caller's condition fails, its next read shows why.
          */
         public CompletionStage<EntryState<V>> readFromCluster(Key key) {
+            return readEncoded(key).thenApplyAsync(this::found, where);
+        }
+
+        /** Like {@link #readFromCluster}, but decodes nothing, and completes on a thread of the connection. */
+        CompletionStage<DataOutcome.Found> readEncoded(Key key) {
             var get = new BatchOperation.Get(store.at(key), false);
-            return answered(
-                    () -> store.connection.read(get, left).whenComplete((reply, failure) -> store.near.invalidate(key)),
-                    this::found);
+            return store.opening
+                    .whenOpen(() -> store.connection
+                            .read(get, left)
+                            .whenComplete((reply, failure) -> store.near.invalidate(key)))
+                    .thenApply(reply -> (DataOutcome.Found) reply.outcome());
         }
 
         /** Returns the entry as this cache last read or wrote it, which may be old; empty if the cache does not remember it. */
@@ -218,6 +227,23 @@ public record EntryStore<K, V>(
                             ? existsInCluster(key)
                                     .thenCompose(exists -> store.opening.reopen())
                                     .thenApplyAsync(open -> unstored, where)
+                            : CompletableFuture.failedFuture(failure));
+        }
+
+        /** Like a {@link #fill} of an absent entry, for a value that may be a change. So it also evicts the key's local values. */
+        CompletionStage<WriteResult<V>> create(Key key, Step.Fill fill, Precondition precondition) {
+            return fill.stamp() == 0
+                    ? fill(key, fill, precondition)
+                    : store.connection.together(() -> evictLocalValues(key)
+                            .thenCombine(fill(key, fill, precondition), (evicted, written) -> written));
+        }
+
+        /** Sends a replacing fill that is too old to be stored. The cluster evicts the key's local values, and refuses no other fill. */
+        CompletionStage<Boolean> evictLocalValues(Key key) {
+            var put = new DataOperation.Put(store.at(key), EMPTY, Precondition.none(), Expiry.after(1), false);
+            return write(new DataOperation.Fill(put, Stamps.OLDEST), Access::forgetNothing, outcome -> true)
+                    .exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.NAMESPACE_NOT_FOUND)
+                            ? Stages.DONE
                             : CompletableFuture.failedFuture(failure));
         }
 

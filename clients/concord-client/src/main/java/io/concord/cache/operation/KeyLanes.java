@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /**
  * Orders the changes of each key in this JVM that come from entry processors or pass a writer: they run one after the other.
  * Processors then do not cause each other's retries, and the writer receives changes in the order of the store. This gives no
- * guarantee between JVMs; compare-and-set does. There is one lane for each key that is being changed.
+ * guarantee between JVMs; {@link WriterTurn} does. There is one lane for each key that is being changed.
  *
  * <p>No deadlock is possible: an operation waits only for earlier ones, and calls by a writer or a processor do not wait. The wait
  * counts towards the deadline; an operation that reaches it is unavailable. Synchronous listeners are awaited outside of the lane.
@@ -51,7 +51,7 @@ public final class KeyLanes {
      */
     public <R> CompletionStage<R> follow(
             Collection<Key> names, Turn turn, Function<Duration, CompletionStage<R>> change) {
-        if (busy.contains(Thread.currentThread())) {
+        if (isBusy()) {
             return change.apply(turn.timeout());
         }
         // The change may remove keys from its collection, but must leave their lanes, too.
@@ -81,7 +81,16 @@ public final class KeyLanes {
         return begins;
     }
 
-    private static UnavailableException tooLate(Collection<Key> keys, Turn turn) {
+    /** Returns whether this thread runs a processor or a writer. */
+    boolean isBusy() {
+        return busy.contains(Thread.currentThread());
+    }
+
+    Timer timer() {
+        return timer;
+    }
+
+    static UnavailableException tooLate(Collection<Key> keys, Turn turn) {
         var what = keys.size() == 1
                 ? "entry '" + Escaped.beginning(keys.iterator().next().text()) + "'"
                 : keys.size() + " entries";

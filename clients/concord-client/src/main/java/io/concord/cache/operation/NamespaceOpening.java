@@ -29,6 +29,7 @@ public final class NamespaceOpening implements AutoCloseable {
     private Attempt attempt = new Attempt(true);
     private volatile boolean open;
     private volatile boolean reopens;
+    private volatile boolean closed;
 
     /** Whether no request was sent yet. A cache of local values opens only when it needs the log. */
     private volatile boolean isDelayed = true;
@@ -142,6 +143,11 @@ public final class NamespaceOpening implements AutoCloseable {
     @Override
     public void close() {
         reopens = false;
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     private void send(Attempt sent) {

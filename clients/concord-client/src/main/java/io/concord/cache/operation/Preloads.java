@@ -3,6 +3,7 @@ package io.concord.cache.operation;
 import io.concord.core.model.Precondition;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -75,11 +76,17 @@ public record Preloads<K, V>(Call<K, V> call) {
         var expiry = rules.isFixed()
                 ? Optional.of(rules.fixedForWrite())
                 : present ? rules.forUpdate() : rules.forCreation();
-        var access = new Call<>(call.wiring().withUnreadableAsMiss(), call.where()).access();
-        return expiry.map(term ->
-                        access.fill(entry.name(), new Step.Fill(entry.content(), term, stamp), Precondition.none()))
-                .orElseGet(() -> access.delete(entry.name(), Precondition.none(), false))
-                .thenApply(written -> new OperationResult<>(true, written.changed() ? written.revision() : 0));
+        var access = call.lenient();
+        boolean mayMeetPut = !present && call.wiring().putsCanBeLoads();
+        // The turn keeps a loaded value from looking like another instance's change to a running writer.
+        return call.inTurn(
+                        List.of(entry.name()),
+                        turn -> expiry.map(term -> new Step.Fill(entry.content(), term, stamp))
+                                .map(fill -> mayMeetPut
+                                        ? new LoadedPuts<>(call).addOrRemove(entry, fill)
+                                        : access.fill(entry.name(), fill, Precondition.none()))
+                                .orElseGet(() -> access.delete(entry.name(), Precondition.none(), false)))
+                .thenApply(written -> written.as(true));
     }
 
     private CompletionStage<OperationResult<Boolean>> kept(K key, EntryState<V> miss, V value, long stamp) {

@@ -4,10 +4,10 @@ import io.concord.cache.near.LocalCopies;
 import io.concord.core.model.InvalidValueException;
 import io.concord.core.model.Key;
 import io.concord.core.protocol.ErrorCode;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,7 +17,6 @@ import java.util.concurrent.CompletionStage;
  * answers within a bound of staleness.
  */
 public record Reads<K, V>(Call<K, V> call) {
-    private record KeyState<K, V>(K key, EntryState<V> state) {}
 
     /**
      * Returns whether there is an entry. Reads from the same place as {@link #read}, so that the two agree within a bound of
@@ -45,13 +44,22 @@ public record Reads<K, V>(Call<K, V> call) {
     }
 
     public CompletionStage<EntryState<V>> read(K key, Key name) {
+        if (readsThrough()) {
+            var loading = new Loading<>(
+                    call,
+                    one -> Collections.singletonMap(key, call.wiring().loader().load(key)));
+            return loading.read(Map.of(key, name))
+                    .thenApply(entries -> entries.values().iterator().next());
+        }
         long since = System.nanoTime();
-        return readUncounted(key, name).thenCompose(state -> {
+        return readUncounted(key, name).thenApply(state -> {
             call.wiring().statistics().get(state.isPresent(), since);
-            return state.isPresent() || !call.wiring().loader().onMiss()
-                    ? CompletableFuture.completedFuture(state)
-                    : call.first(() -> loaded(key, state));
+            return state;
         });
+    }
+
+    private boolean readsThrough() {
+        return call.wiring().loader().onMiss() && call.wiring().loader().isConfigured();
     }
 
     /** Returns the entry without the loader and the statistics. */
@@ -76,28 +84,33 @@ public record Reads<K, V>(Call<K, V> call) {
     /** Returns the existing entries, and the values from the loader for the other keys. */
     public CompletionStage<Map<K, V>> getAll(Set<? extends K> keys) {
         call.wiring().arguments().keys(keys);
+        var names = new HashMap<K, Key>();
+        keys.forEach(key -> names.put(key, call.name(key)));
+        if (readsThrough()) {
+            return new Loading<>(call, call.wiring().loader()::loadAll)
+                    .read(names)
+                    .thenApply(all -> values(all.entrySet()));
+        }
         long since = System.nanoTime();
-        return Pipeline.each(new HashSet<K>(keys), this::readWithKey).thenCompose(all -> {
-            var found = new HashMap<K, V>();
-            var missing = new HashMap<K, KeyState<K, V>>();
-            all.forEach(entry -> {
-                var value = entry.state().value();
-                if (value == null) {
-                    missing.put(entry.key(), entry);
-                } else {
-                    found.put(entry.key(), value);
-                }
-            });
-            call.wiring().statistics().gets(found.size(), missing.size(), since);
-            return missing.isEmpty() || !call.wiring().loader().onMiss()
-                    ? CompletableFuture.completedFuture(found)
-                    : call.first(() -> withLoaded(found, missing));
-        });
+        return Pipeline.each(
+                        names.entrySet(),
+                        name -> readAndTouch(name.getValue()).thenApply(state -> Map.entry(name.getKey(), state)))
+                .thenApply(all -> {
+                    var found = values(all);
+                    call.wiring().statistics().gets(found.size(), all.size() - found.size(), since);
+                    return found;
+                });
     }
 
-    private CompletionStage<KeyState<K, V>> readWithKey(K key) {
-        var name = call.name(key);
-        return readAndTouch(name).thenApply(state -> new KeyState<>(key, state));
+    private Map<K, V> values(Collection<Map.Entry<K, EntryState<V>>> entries) {
+        var found = new HashMap<K, V>();
+        for (var entry : entries) {
+            var value = entry.getValue().value();
+            if (value != null) {
+                found.put(entry.getKey(), value);
+            }
+        }
+        return found;
     }
 
     /** Reads an entry and applies the access expiry. Reads from memory only if there is no access expiry. */
@@ -132,37 +145,8 @@ public record Reads<K, V>(Call<K, V> call) {
         return CompletableFuture.completedFuture(state);
     }
 
-    private CompletionStage<EntryState<V>> loaded(K key, EntryState<V> miss) {
-        long stamp = call.stamp();
-        var value = call.wiring().loader().load(key);
-        return value == null
-                ? CompletableFuture.completedFuture(miss)
-                : call.onceNotified(keepIfRoom(key, miss, value, stamp));
-    }
-
-    private CompletionStage<Map<K, V>> withLoaded(Map<K, V> found, Map<K, KeyState<K, V>> missing) {
-        long stamp = call.stamp();
-        var loaded = call.wiring().loader().loadAll(missing.keySet());
-        var kept = Pipeline.each(
-                missing.values().stream()
-                        .filter(miss -> loaded.containsKey(miss.key()))
-                        .toList(),
-                miss -> kept(miss, Objects.requireNonNull(loaded.get(miss.key())), stamp));
-        return call.onceNotified(kept.thenApply(all -> {
-            all.forEach(done -> found.put(done.result().getKey(), done.result().getValue()));
-            return Call.all(all, found);
-        }));
-    }
-
-    private CompletionStage<OperationResult<Map.Entry<K, V>>> kept(KeyState<K, V> miss, V loaded, long stamp) {
-        return keepIfRoom(miss.key(), miss.state(), loaded, stamp).thenApply(done -> {
-            var value = done.result().value();
-            return new OperationResult<>(Map.entry(miss.key(), value == null ? loaded : value), done.revision());
-        });
-    }
-
     /** Like {@link #keep}, but completes with the value if the cache is full or the value is too large. */
-    private CompletionStage<OperationResult<EntryState<V>>> keepIfRoom(K key, EntryState<V> miss, V value, long stamp) {
+    CompletionStage<OperationResult<EntryState<V>>> keepIfRoom(K key, EntryState<V> miss, V value, long stamp) {
         return CompletableFuture.completedFuture(value)
                 .thenCompose(loaded -> keep(key, miss, loaded, stamp))
                 .exceptionallyCompose(failure -> {

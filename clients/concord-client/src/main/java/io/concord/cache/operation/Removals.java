@@ -1,8 +1,11 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.store.Stages;
+import io.concord.core.model.CacheKeys;
 import io.concord.core.model.Key;
 import io.concord.core.model.KeyRange;
 import io.concord.core.model.Precondition;
+import io.concord.core.protocol.ErrorCode;
 import io.concord.core.protocol.client.CacheCounts.Count;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record Removals<K, V>(Call<K, V> call) {
 
     public CompletionStage<Boolean> remove(K key) {
-        return removeNamed(key, call.name(key));
+        return removeNamed(key, call.nameToChange(key));
     }
 
     CompletionStage<Boolean> removeNamed(K key, Key name) {
@@ -30,6 +33,7 @@ public record Removals<K, V>(Call<K, V> call) {
         long since = System.nanoTime();
         var deleted = call.inTurn(List.of(name), turn -> {
             call.wiring().writer().delete(key);
+            turn.written(List.of(name));
             return new Removals<>(turn).delete(name);
         });
         return call.onceNotified(deleted.thenApply(written -> {
@@ -45,7 +49,7 @@ public record Removals<K, V>(Call<K, V> call) {
     public CompletionStage<EntryState<V>> getAndRemove(K key) {
         count(Count.REMOVED, 1);
         long since = System.nanoTime();
-        var removed = call.updateInTurn(call.name(key), state -> {
+        var removed = call.updateInTurn(call.nameToChange(key), state -> {
             call.wiring().writer().delete(key);
             return new Decision<>(new Step.Remove(), state);
         });
@@ -60,8 +64,14 @@ public record Removals<K, V>(Call<K, V> call) {
      * Removes an entry. Requests the previous value only if an undecodable one counts as a miss, because that must be checked.
      */
     private CompletionStage<WriteResult<V>> delete(Key name) {
-        return call.access()
-                .delete(name, Precondition.none(), call.wiring().store().unreadableIsMiss());
+        var writing = call.writing();
+        CompletionStage<?> ready = writing == null ? Stages.DONE : writing.whenClaimed();
+        return ready.thenCompose(now -> call.access()
+                        .delete(name, Precondition.none(), call.wiring().store().unreadableIsMiss()))
+                .thenApply(deleted -> {
+                    call.stored(name);
+                    return deleted;
+                });
     }
 
     /** Returns whether an entry was removed that existed for the application. */
@@ -109,7 +119,7 @@ public record Removals<K, V>(Call<K, V> call) {
         count(Count.REMOVED, keys.size());
         long since = System.nanoTime();
         var names = new HashMap<K, Key>();
-        keys.forEach(key -> names.put(key, call.name(key)));
+        keys.forEach(key -> names.put(key, call.nameToChange(key)));
         return removedThrough(names, since);
     }
 
@@ -118,10 +128,15 @@ public record Removals<K, V>(Call<K, V> call) {
      * writer must receive each key.
      */
     public CompletionStage<Long> removeAll(KeyRange range) {
+        if (range.isAll()) {
+            call.wiring().misses().forget();
+        }
         count(Count.CLEARS, 1);
         long since = System.nanoTime();
         if (call.wiring().writer().isConfigured()) {
-            return allNames(new HashMap<>(), range, null).thenCompose(names -> removedThrough(names, since));
+            return refuseRunningLoads()
+                    .thenCompose(refused -> allNames(new HashMap<>(), range, null))
+                    .thenCompose(names -> removedThrough(names, since));
         }
         return call.onceNotified(call.access().deleteAll(range, false).thenApply(deleted -> {
             call.wiring().statistics().removals(deleted.count(), since);
@@ -129,8 +144,19 @@ public record Removals<K, V>(Call<K, V> call) {
         }));
     }
 
+    /** A key that is being loaded is in no list of the entries. A token for only some keys cannot refuse its load. */
+    private CompletionStage<Boolean> refuseRunningLoads() {
+        return call.access()
+                .deleteAll(CacheKeys.LOCAL_VALUES, true)
+                .thenApply(deleted -> true)
+                .exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.FORBIDDEN)
+                        ? Stages.DONE
+                        : CompletableFuture.failedFuture(failure));
+    }
+
     /** Removes all entries in one operation, without notifying listeners or the writer. */
     public CompletionStage<Long> clear() {
+        call.wiring().misses().forget();
         count(Count.CLEARS, 1);
         return call.access().deleteAll(KeyRange.ALL, true).thenApply(deleted -> deleted.count());
     }
@@ -154,6 +180,7 @@ public record Removals<K, V>(Call<K, V> call) {
         return call.partOnceNotified(call.inTurn(names.values(), turn -> {
             var taken = call.wiring().writer().deleteAll(names.keySet());
             names.keySet().retainAll(taken.done());
+            turn.written(names.values());
             return new Removals<>(turn)
                     .removedAll(names.values(), since)
                     .thenApply(done -> new Call.Part<>(done, taken.failure()));

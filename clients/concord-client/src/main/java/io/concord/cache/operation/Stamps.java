@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 public final class Stamps {
     /** Precedes all invalidations. The stamp 0 would mean a cluster without stamps. */
-    private static final long OLDEST = 1;
+    static final long OLDEST = 1;
 
     private static final int HISTORY_MAX = 4_096;
 

@@ -39,6 +39,9 @@ public sealed interface Step {
     /** Stores a loaded value, unless the key has changed since the stamp. */
     record Fill(Content content, Expiry expiry, long stamp) implements Step {}
 
+    /** Creates the entry. If the key was removed since the stamp, the operation decides again. */
+    record Create(Fill fill) implements Step {}
+
     /** Removes the entry. If there is none, only invalidates the loads of its key. */
     record Remove() implements Step {}
 

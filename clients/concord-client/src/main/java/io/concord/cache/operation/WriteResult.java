@@ -8,4 +8,9 @@ package io.concord.cache.operation;
  * @param version the version of the written entry; 0 if none was written
  * @param before the previous entry, or the current one if the precondition did not hold; also absent if it was not requested
  */
-public record WriteResult<V>(boolean changed, long revision, long version, EntryState<V> before) {}
+public record WriteResult<V>(boolean changed, long revision, long version, EntryState<V> before) {
+    /** Returns the result of an operation that consists of this write. */
+    <R> OperationResult<R> as(R result) {
+        return new OperationResult<>(result, changed ? revision : 0);
+    }
+}

@@ -12,9 +12,8 @@ import javax.cache.integration.CacheWriterException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writer of a cache, if it writes through (JSR-107 §10.2). The writer is called before the store is changed. A conditional
- * change calls it at each attempt. There is more than one attempt only if the entry was changed in between outside of the {@link
- * KeyLanes} of this JVM. An exception of the writer becomes a {@link CacheWriterException}.
+ * The writer of a cache, if it writes through (JSR-107 §10.2). The writer is called before the store is changed, within a
+ * {@link WriterTurn}. An exception of the writer becomes a {@link CacheWriterException}.
  */
 public record WriteThrough<K, V>(@Nullable CacheWriter<? super K, ? super V> writer, KeyLanes lanes) {
     /**

@@ -4,9 +4,16 @@ import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
 import io.concord.core.model.Tags;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Unconditional writes, some of which return the previous entry.
@@ -18,14 +25,20 @@ public record Writes<K, V>(Call<K, V> call) {
 
     /** Creates or replaces an entry. The tags replace all its earlier ones. */
     public CompletionStage<Boolean> put(K key, V value, Tags tags) {
-        return put(encoded(key, value, tags), value).thenApply(OperationResult::result);
+        long since = System.nanoTime();
+        var entry = encoded(key, value, tags);
+        var miss = call.wiring().misses().take(key);
+        return miss == null
+                ? put(entry, value).thenApply(OperationResult::result)
+                : call.onceNotified(afterMiss(entry, miss.stamp()).thenApply(done -> counted(done, since)));
     }
 
     public CompletionStage<OperationResult<Boolean>> put(Encoded<K> entry, V value) {
         long since = System.nanoTime();
-        var stored = call.inTurn(List.of(entry.name()), turn -> {
+        var stored = inTurn(List.of(entry.name()), (turn, seen) -> {
             call.wiring().writer().write(entry.key(), value);
-            return new Writes<>(turn).stored(entry);
+            turn.call.written(List.of(entry.name()));
+            return turn.stored(entry, seen.get(entry.name()));
         });
         return call.onceNotified(
                 stored.thenApply(done -> new OperationResult<>(counted(done, since), done.revision())));
@@ -40,13 +53,23 @@ public record Writes<K, V>(Call<K, V> call) {
         var encoded = new ArrayList<Encoded<K>>(entries.size());
         entries.forEach((key, value) -> encoded.add(encoded(key, value)));
         var names = encoded.stream().map(Encoded::name).toList();
-        return call.partOnceNotified(call.inTurn(names, turn -> {
+        var missStamps = new HashMap<Key, Long>();
+        for (var entry : encoded) {
+            var miss = call.wiring().misses().take(entry.key());
+            if (miss != null) {
+                missStamps.put(entry.name(), miss.stamp());
+            }
+        }
+        if (!missStamps.isEmpty()) {
+            return call.onceNotified(afterMisses(encoded, missStamps, since));
+        }
+        return call.partOnceNotified(inTurn(names, (turn, seen) -> {
             var written = call.wiring().writer().writeAll(entries);
             var taken = encoded.stream()
                     .filter(entry -> written.done().contains(entry.key()))
                     .toList();
-            return new Writes<>(turn)
-                    .storedAll(taken, since)
+            turn.call.written(taken.stream().map(Encoded::name).toList());
+            return storedAll(taken, entry -> turn.stored(entry, seen.get(entry.name())), since)
                     .thenApply(done -> new Call.Part<>(done, written.failure()));
         }));
     }
@@ -56,11 +79,14 @@ public record Writes<K, V>(Call<K, V> call) {
         long since = System.nanoTime();
         var entry = encoded(key, value);
         var statistics = call.wiring().statistics();
+        var miss = call.wiring().misses().take(key);
         // The previous entry is read before it is replaced: if it cannot be decoded, it must not be lost.
-        var exchanged = call.updateInTurn(entry.name(), state -> {
-            call.wiring().writer().write(key, value);
-            return decided(entry, state);
-        });
+        var exchanged = miss != null
+                ? exchangedAfterMiss(entry, miss.stamp())
+                : call.updateInTurn(entry.name(), state -> {
+                    call.wiring().writer().write(key, value);
+                    return decided(entry, state);
+                });
         return call.onceNotified(exchanged.thenApply(done -> {
             statistics.get(done.result().before().isPresent(), since);
             statistics.puts(done.result().stored() ? 1 : 0, since);
@@ -68,8 +94,96 @@ public record Writes<K, V>(Call<K, V> call) {
         }));
     }
 
-    private CompletionStage<OperationResult<Long>> storedAll(List<Encoded<K>> entries, long since) {
-        return Pipeline.each(entries, this::stored).thenApply(all -> {
+    /** Starts a change as {@link Call#inTurn} does. If the keys are claimed for a writer, the change receives their entries. */
+    private <R> CompletionStage<R> inTurn(
+            List<Key> names, BiFunction<Writes<K, V>, Map<Key, WriterTurn.Seen<V>>, CompletionStage<R>> change) {
+        return call.inTurn(names, turn -> {
+            var writing = turn.writing();
+            if (writing == null || !writing.isClaimed()) {
+                return change.apply(new Writes<>(turn), Map.of());
+            }
+            var seen = new ConcurrentHashMap<Key, WriterTurn.Seen<V>>();
+            return Pipeline.each(
+                            names,
+                            name -> turn.lenient()
+                                    .readFromCluster(name)
+                                    .thenAccept(state -> seen.put(name, new WriterTurn.Seen<>(state, call.stamp()))))
+                    .thenCompose(read -> turn.first(() -> change.apply(new Writes<>(turn), seen)));
+        });
+    }
+
+    private CompletionStage<OperationResult<Boolean>> stored(Encoded<K> entry, WriterTurn.@Nullable Seen<V> seen) {
+        var writing = call.writing();
+        if (writing == null || seen == null) {
+            return stored(entry).thenApply(done -> {
+                call.stored(entry.name());
+                return done;
+            });
+        }
+        var decision = decided(entry, seen.state());
+        return writing.store(call.lenient(), entry.name(), decision.step(), seen)
+                .thenApply(written -> {
+                    if (written.changed()) {
+                        call.stored(entry.name());
+                    }
+                    return written.as(decision.result().stored());
+                });
+    }
+
+    /** Adds the missing entries first. The changes of a large call would otherwise make the cluster forget the stamp of its misses. */
+    private CompletionStage<OperationResult<Long>> afterMisses(
+            List<Encoded<K>> entries, Map<Key, Long> stamps, long since) {
+        var added = new ConcurrentHashMap<Key, WriteResult<V>>();
+        var missed = entries.stream()
+                .filter(entry -> stamps.containsKey(entry.name())
+                        && call.wiring().expiry().isFixed())
+                .toList();
+        return Pipeline.each(
+                        missed,
+                        entry -> new LoadedPuts<>(call)
+                                .add(entry, Objects.requireNonNull(stamps.get(entry.name())))
+                                .thenAccept(written -> added.put(entry.name(), written)))
+                .thenCompose(all -> storedAll(
+                        entries,
+                        entry -> {
+                            var written = added.get(entry.name());
+                            if (written != null && written.changed()) {
+                                return call.access()
+                                        .evictLocalValues(entry.name())
+                                        .thenApply(written::as);
+                            }
+                            var stamp = stamps.get(entry.name());
+                            return stamp == null ? stored(entry) : afterMiss(entry, stamp);
+                        },
+                        since));
+    }
+
+    private CompletionStage<OperationResult<Boolean>> afterMiss(Encoded<K> entry, long stamp) {
+        var expiry = call.wiring().expiry();
+        return expiry.isFixed()
+                ? new LoadedPuts<>(call)
+                        .put(entry, expiry.fixedForWrite(), stamp)
+                        .thenApply(written -> written.as(true))
+                : exchangedAfterMiss(entry, stamp)
+                        .thenApply(done -> new OperationResult<>(done.result().stored(), done.revision()));
+    }
+
+    private CompletionStage<OperationResult<Exchange<V>>> exchangedAfterMiss(Encoded<K> entry, long stamp) {
+        return call.access().readFromCluster(entry.name()).thenCompose(state -> {
+            var rules = call.wiring().expiry();
+            var expiry = rules.isFixed() ? Optional.of(rules.fixedForWrite()) : rules.forWrite(state);
+            return expiry.map(term -> new LoadedPuts<>(call).put(entry, term, stamp))
+                    .orElseGet(() -> call.lenient().delete(entry.name(), Precondition.none(), true))
+                    .thenApply(written ->
+                            written.as(new Exchange<>(written.before(), state.isPresent() || expiry.isPresent())));
+        });
+    }
+
+    private CompletionStage<OperationResult<Long>> storedAll(
+            List<Encoded<K>> entries,
+            Function<Encoded<K>, CompletionStage<OperationResult<Boolean>>> store,
+            long since) {
+        return Pipeline.each(entries, store).thenApply(all -> {
             var count = all.stream().filter(OperationResult::result).count();
             call.wiring().statistics().puts(count, since);
             return Call.all(all, count);

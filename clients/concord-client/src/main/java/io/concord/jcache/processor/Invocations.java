@@ -10,7 +10,6 @@ import io.concord.core.model.Key;
 import io.concord.spi.Failures;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -34,11 +33,9 @@ public record Invocations<K, V>(Call<K, V> call) {
     public <T> CompletionStage<Returned<T>> invoke(K key, EntryProcessor<K, V, T> processor, Object... arguments) {
         Objects.requireNonNull(processor, "entryProcessor");
         long since = System.nanoTime();
-        var name = call.name(key);
-        return call.onceNotified(call.follow(
-                List.of(name),
-                turn -> turn.<Net<T>>update(name, state -> decided(name, key, state, processor, arguments))
-                        .thenApply(done -> counted(done, since))));
+        var name = call.nameToChange(key);
+        return call.onceNotified(call.<Net<T>>process(name, state -> decided(name, key, state, processor, arguments))
+                .thenApply(done -> counted(done, since)));
     }
 
     /** Runs a processor for many keys. Each key has its own result or failure; keys whose result is null are left out. */
@@ -93,13 +90,24 @@ public record Invocations<K, V>(Call<K, V> call) {
                         returned,
                         state,
                         0);
-            case SET -> set(name, entry, state, returned);
+            case SET -> guarded(set(name, entry, state, returned), state, stamp);
             case REMOVED -> {
                 call.wiring().writer().delete(key);
                 yield new Decision<>(
                         new Step.Remove(), new Net<>(returned, state.isPresent(), 0, state.isPresent() ? 1 : 0));
             }
         };
+    }
+
+    /** An absent entry has no revision that could show a removal during the processor's run. A writer's turn excludes removals. */
+    private <R> Decision<R> guarded(Decision<R> decision, EntryState<V> state, long stamp) {
+        return decision.step() instanceof Step.Write write
+                        && state.revision() == 0
+                        && stamp != 0
+                        && !call.wiring().writer().isConfigured()
+                ? new Decision<>(
+                        new Step.Create(new Step.Fill(write.content(), write.expiry(), stamp)), decision.result())
+                : decision;
     }
 
     private <T> Decision<Net<T>> set(Key name, ProcessedEntry<K, V> entry, EntryState<V> state, Returned<T> returned) {

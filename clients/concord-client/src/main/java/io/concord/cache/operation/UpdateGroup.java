@@ -1,0 +1,258 @@
+package io.concord.cache.operation;
+
+import io.concord.cache.operation.RecentEntries.Recent;
+import io.concord.cache.store.Stages;
+import io.concord.core.model.Entry;
+import io.concord.core.model.Key;
+import io.concord.core.model.Precondition;
+import io.concord.core.operation.DataOperation;
+import io.concord.core.operation.DataOutcome;
+import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Refusal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Processors of one key that share a read, and a request for their writes. They run in order, and each one sees the value that the
+ * one before has set. Each write requires that value, and has its own revision and event. The result or exception of a processor
+ * that changes nothing counts only if the write before it succeeds. All other processors run again in the next group.
+ *
+ * <p>The steps run one after the other, except for {@link #send}.
+ */
+final class UpdateGroup {
+    private static final int MEMBERS_MAX = 64;
+
+    /** A write also carries the value before it, so large values take a request each. */
+    private static final int VALUE_BYTES_MAX = 16 * 1024;
+
+    /** A write waits this long for the later processors, which may be slow, or may wait for its caller. */
+    private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** An overtaken processor waits this long for a later one that is still running. It then continues without a group. */
+    private static final long RETRY_WAIT_MILLIS = 200;
+
+    private record Write(
+            QueuedUpdate<?, ?> owner, Step.Write step, Recent before, CompletableFuture<Outcome> outcome) {}
+
+    private final UpdateQueues queues;
+    private final Key key;
+    private final QueuedUpdate<?, ?> first;
+    private final EntryStore<?, ?> store;
+    private final List<CompletableFuture<?>> members = new ArrayList<>();
+    private final Queue<QueuedUpdate<?, ?>> again = new ConcurrentLinkedQueue<>();
+
+    /** Guarded by this. */
+    private final List<Write> unsent = new ArrayList<>();
+
+    private Runnable cancelAlarm = () -> {};
+    private @Nullable Write last;
+    private volatile boolean hasSent;
+    private volatile boolean hasEnded;
+
+    /** The entry that the next processor sees. Its revision is the one that the group began with. */
+    private @Nullable Recent entry;
+
+    /** The number of the last call for which that entry is current. */
+    private long currentFor;
+
+    UpdateGroup(UpdateQueues queues, Key key, QueuedUpdate<?, ?> first) {
+        this.queues = queues;
+        this.key = key;
+        this.first = first;
+        this.store = first.call.wiring().store();
+    }
+
+    void read() {
+        long arrivals = queues.arrivals();
+        Stages.of(() -> first.call.access().within(first.left()).readEncoded(key))
+                .whenComplete((found, failure) -> {
+                    if (failure == null) {
+                        begin(found.entry(), arrivals);
+                    } else {
+                        first.fail(failure);
+                        // A closed connection fails at once. The pause keeps a long queue off the stack.
+                        Pauses.of(0).thenRun(this::end);
+                    }
+                });
+    }
+
+    private void begin(Optional<Entry> found, long arrivals) {
+        entry = found.map(known -> new Recent(known.value(), known.revision(), known.version()))
+                .orElse(null);
+        currentFor = arrivals;
+        run(first);
+    }
+
+    private void run(QueuedUpdate<?, ?> member) {
+        member.decide(entry).thenAccept(step -> {
+            var next = add(member, step);
+            if (next == null) {
+                end();
+            } else {
+                run(next);
+            }
+        });
+    }
+
+    /** Returns the next member, or null if this one is the last. */
+    private @Nullable QueuedUpdate<?, ?> add(QueuedUpdate<?, ?> member, Step step) {
+        var before = entry;
+        if (step instanceof Step.Leave) {
+            afterLastWrite(member, stored -> {
+                member.accept(0);
+                return Stages.DONE;
+            });
+            return take();
+        }
+        if (step instanceof Step.Write write
+                && before != null
+                && member.mayShareRequest()
+                && queues.canReplace()
+                && Math.max(before.value().size(), write.content().value().size()) <= VALUE_BYTES_MAX) {
+            currentFor = queues.arrivals();
+            var next = take();
+            if (next != null || last != null) {
+                hold(new Write(member, write, before, new CompletableFuture<>()));
+                return next;
+            }
+        }
+        afterLastWrite(member, member::carryOut);
+        return null;
+    }
+
+    private @Nullable QueuedUpdate<?, ?> take() {
+        return queues.take(
+                key,
+                next -> !hasSent
+                        && members.size() < MEMBERS_MAX
+                        && next.number <= currentFor
+                        && next.mayShareRequest());
+    }
+
+    /** Continues with the entry that a member has seen, once the cluster has stored it. */
+    private void afterLastWrite(QueuedUpdate<?, ?> member, Function<@Nullable Recent, CompletionStage<?>> rest) {
+        var write = last;
+        if (write == null) {
+            members.add(rest.apply(entry).toCompletableFuture());
+            return;
+        }
+        members.add(write.outcome()
+                .<CompletionStage<?>>handle((outcome, failure) -> outcome instanceof DataOutcome.Written written
+                        ? rest.apply(new Recent(write.step().content().value(), written.revision(), written.version()))
+                        : CompletableFuture.completedFuture(member).thenAccept(this::retry))
+                .thenCompose(ended -> ended.thenApply(done -> true)));
+    }
+
+    private synchronized void hold(Write write) {
+        last = write;
+        entry = new Recent(
+                write.step().content().value(),
+                write.before().revision(),
+                write.before().version() + 1);
+        members.add(write.outcome().whenComplete((outcome, failure) -> settle(write.owner(), outcome, failure)));
+        if (unsent.isEmpty()) {
+            cancelAlarm = first.call.wiring().lanes().timer().after(LINGER_NANOS, this::send);
+        }
+        unsent.add(write);
+    }
+
+    private void settle(QueuedUpdate<?, ?> member, @Nullable Outcome outcome, @Nullable Throwable failure) {
+        if (outcome instanceof DataOutcome.Written written) {
+            member.accept(written.revision());
+        } else if (failure == null) {
+            retry(member);
+        } else if (OpeningRequest.isTooOld(failure)) {
+            queues.noteTooOld();
+            retry(member);
+        } else {
+            member.fail(failure);
+        }
+    }
+
+    private void retry(QueuedUpdate<?, ?> member) {
+        again.add(member);
+        if (!hasEnded) {
+            Pauses.of(RETRY_WAIT_MILLIS).thenRun(() -> {
+                if (again.remove(member)) {
+                    member.runAlone();
+                }
+            });
+        }
+    }
+
+    /** Only the last write returns the entry, because the transport sends no write behind such a one. */
+    private synchronized void send() {
+        cancelAlarm.run();
+        if (unsent.isEmpty()) {
+            return;
+        }
+        var writes = List.copyOf(unsent);
+        unsent.clear();
+        hasSent = true;
+        store.connection().together(() -> {
+            for (int i = 0; i < writes.size(); i++) {
+                submit(writes.get(i), i == writes.size() - 1);
+            }
+            return true;
+        });
+        store.near().invalidate(key);
+    }
+
+    private void submit(Write write, boolean returning) {
+        var content = write.step().content();
+        var put = new DataOperation.Put(
+                store.at(key),
+                content.value(),
+                Precondition.none(),
+                write.step().expiry(),
+                returning,
+                content.tags());
+        var replace = new DataOperation.Replace(
+                put, write.before().value(), write.before().revision());
+        var call = write.owner().call;
+        Stages.<Outcome>of(() -> call.where().allowsChange()
+                        ? call.detached()
+                                .within(write.owner().left())
+                                .write(replace, () -> store.near().invalidate(key), outcome -> outcome)
+                        : EntryStore.interrupted())
+                .thenApply(write.outcome()::complete)
+                .exceptionally(write.outcome()::completeExceptionally);
+    }
+
+    /** An overtaken group continues without a read. So it is ahead of the instance that has won, and the two take turns. */
+    private void end() {
+        hasEnded = true;
+        send();
+        CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new)).whenComplete((done, failure) -> {
+            var next = queues.next(
+                    key,
+                    Stream.generate(again::poll)
+                            .takeWhile(Objects::nonNull)
+                            .sorted(Comparator.comparingLong(member -> member.number))
+                            .toList());
+            if (next == null) {
+                return;
+            }
+            var group = new UpdateGroup(queues, key, next);
+            if (failure == null
+                    && last != null
+                    && next.number <= currentFor
+                    && last.outcome().join() instanceof Refusal.PreconditionFailed refused) {
+                group.begin(refused.current(), currentFor);
+            } else {
+                group.read();
+            }
+        });
+    }
+}
