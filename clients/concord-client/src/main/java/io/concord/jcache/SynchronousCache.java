@@ -73,7 +73,7 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
     /** Forgets this thread's miss if the thread has found an entry since. Returns whether it has. */
     final boolean noteHit(K key, boolean isHit) {
         if (isHit) {
-            open.wiring().misses().take(key);
+            open.wiring().hit(key);
         }
         return isHit;
     }
@@ -81,7 +81,7 @@ abstract class SynchronousCache<K, V> implements Cache<K, V> {
     @Override
     public Map<K, V> getAll(Set<? extends K> keys) {
         Map<K, V> found = await(call -> new Reads<>(call).getAll(keys));
-        found.keySet().forEach(open.wiring().misses()::take);
+        found.keySet().forEach(open.wiring().misses()::forget);
         open.wiring()
                 .missed(keys.stream().filter(key -> !found.containsKey(key)).toList());
         return found;

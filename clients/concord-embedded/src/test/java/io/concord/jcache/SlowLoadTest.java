@@ -95,6 +95,24 @@ class SlowLoadTest {
     }
 
     @Test
+    void a_hit_inside_the_put_of_a_library_does_not_hide_a_removal() throws Exception {
+        var cache = open("caches.rows.evictable=true");
+        var other = open();
+        cache.get("tea");
+        other.remove("tea");
+        other.put("tea", "12");
+
+        put(cache, "tea", "10");
+
+        assertThat(other.get("tea")).isNull();
+    }
+
+    private static void put(Cache<String, String> cache, String key, String value) {
+        assertThat(cache.get(key)).isNotNull();
+        cache.put(key, value);
+    }
+
+    @Test
     void a_processor_runs_again_after_the_removal_of_its_absent_key() throws Exception {
         var cache = open();
         var other = open();

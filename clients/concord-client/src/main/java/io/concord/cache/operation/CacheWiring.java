@@ -25,6 +25,7 @@ public record CacheWiring<K, V>(
         LongFunction<CompletionStage<Void>> delivered,
         Duration timeout,
         OperationState state) {
+    private static final int CALLERS_MAX = 8;
 
     public CacheWiring(
             Arguments<K, V> arguments,
@@ -49,11 +50,27 @@ public record CacheWiring<K, V>(
         return store.opening().isEvictable() && !writer.isConfigured();
     }
 
+    /**
+     * Notes a hit of this thread. Its next put is then an update, such as that of a counter, and must not be dropped. The exception is
+     * the read by which a library's own put, such as Shiro's, gets the previous value.
+     */
+    public void hit(Object key) {
+        if (state.misses.find(key) != null && !isCalledByPut()) {
+            state.misses.forget(key);
+        }
+    }
+
+    private static boolean isCalledByPut() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.limit(CALLERS_MAX)
+                        .anyMatch(frame -> frame.getMethodName().equals("put")));
+    }
+
     /** Remembers misses of this thread for the puts that may follow. */
     public void missed(Collection<?> keys) {
         long stamp = store.connection().stamp();
         if (stamp != 0 && putsCanBeLoads()) {
-            state.misses.missedFirst(keys, stamp);
+            state.misses.missedAll(keys, stamp);
         }
     }
 

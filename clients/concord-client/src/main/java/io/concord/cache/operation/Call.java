@@ -67,7 +67,7 @@ public record Call<K, V>(
     /** Like {@link #name}, for a change of the entry. A later put of this thread is no load any more. */
     public Key nameToChange(K key) {
         var name = name(key);
-        wiring.misses().take(key);
+        wiring.misses().forget(key);
         return name;
     }
 
