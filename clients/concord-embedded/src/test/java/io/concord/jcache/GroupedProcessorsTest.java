@@ -64,6 +64,26 @@ class GroupedProcessorsTest {
         await().untilAsserted(() -> assertThat(events).isEqualTo(expected));
     }
 
+    @Test
+    void instances_that_take_turns_at_a_crowded_key_lose_no_update() {
+        var caches = Stream.generate(() -> instances.open(new MutableConfiguration<String, Integer>()))
+                .limit(2)
+                .toList();
+        caches.get(0).put("count", 0);
+
+        var results = instances.together(
+                16,
+                i -> Stream.generate(() -> caches.get(i % 2).<Integer>invoke("count", (entry, arguments) -> {
+                            entry.setValue(entry.getValue() + 1);
+                            return entry.getValue();
+                        }))
+                        .limit(30)
+                        .toList());
+
+        assertThat(results.stream().flatMap(List::stream).sorted())
+                .isEqualTo(IntStream.rangeClosed(1, 480).boxed().toList());
+    }
+
     private static int increment(Cache<String, int[]> cache) {
         var caller = Thread.currentThread();
         int count = cache.invoke("count", (entry, arguments) -> {

@@ -3,6 +3,7 @@ package io.concord.cache.operation;
 import io.concord.core.model.Expiry;
 import io.concord.core.model.Key;
 import io.concord.core.model.Precondition;
+import io.concord.core.protocol.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -20,24 +21,41 @@ record LoadedPuts<K, V>(Call<K, V> call) {
                         written.changed() ? CompletableFuture.completedFuture(written) : removeOther(entry, written));
     }
 
-    /** Stores the load of an absent key. An entry that has appeared since may be an older load or a newer put, so neither value stays. */
+    /** Stores the load of an absent key. An entry that has appeared since may be an older load or a newer put, so an evictable cache keeps neither value. */
     CompletionStage<WriteResult<V>> addOrRemove(Writes.Encoded<K> entry, Step.Fill fill) {
         return call.lenient()
                 .create(entry.name(), fill, Precondition.absent())
-                .thenCompose(written ->
-                        written.changed() ? CompletableFuture.completedFuture(written) : removeOther(entry, written));
+                .thenCompose(written -> written.changed() || !call.wiring().putsCanBeLoads()
+                        ? CompletableFuture.completedFuture(written)
+                        : removeOther(entry, written));
     }
 
-    /** A removal also refuses the other loads under way. So an equal entry stays, and an absent one is not removed. */
+    /** A removal also refuses the other loads under way. So an equal entry stays, and an absent one is removed only beside a loader. */
     private CompletionStage<WriteResult<V>> removeOther(Writes.Encoded<K> entry, WriteResult<V> refused) {
         return call.access()
                 .readEncoded(entry.name())
                 .thenComposeAsync(
                         found -> found.entry()
-                                .filter(other -> !new Content(other.value(), other.tags()).equals(entry.content()))
-                                .map(other -> call.lenient().delete(entry.name(), Precondition.none(), true))
-                                .orElseGet(() -> CompletableFuture.completedFuture(refused)),
+                                        .map(other -> !new Content(other.value(), other.tags()).equals(entry.content()))
+                                        .orElse(call.wiring().loader().onMiss())
+                                ? remove(entry)
+                                : CompletableFuture.completedFuture(refused),
                         call.where());
+    }
+
+    /** A token that may not delete can only overwrite the entry. */
+    private CompletionStage<WriteResult<V>> remove(Writes.Encoded<K> entry) {
+        return call.lenient()
+                .delete(entry.name(), Precondition.none(), true)
+                .exceptionallyCompose(failure -> OpeningRequest.isRefused(failure, ErrorCode.FORBIDDEN)
+                        ? call.lenient()
+                                .put(
+                                        entry.name(),
+                                        entry.content(),
+                                        Precondition.none(),
+                                        call.wiring().expiry().forCreation().orElseGet(() -> Expiry.after(1)),
+                                        true)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Stores the value if there is no entry. The caller must then evict the local values of the key. */

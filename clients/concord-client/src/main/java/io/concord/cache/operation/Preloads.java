@@ -77,7 +77,8 @@ public record Preloads<K, V>(Call<K, V> call) {
                 ? Optional.of(rules.fixedForWrite())
                 : present ? rules.forUpdate() : rules.forCreation();
         var access = call.lenient();
-        boolean mayMeetPut = !present && call.wiring().putsCanBeLoads();
+        // A processor or a put after a miss creates its entry like a load, and so refuses no other load.
+        boolean mayMeetPut = !present && !call.wiring().writer().isConfigured();
         // The turn keeps a loaded value from looking like another instance's change to a running writer.
         return call.inTurn(
                         List.of(entry.name()),

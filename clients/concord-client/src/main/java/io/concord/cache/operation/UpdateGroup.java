@@ -42,6 +42,19 @@ final class UpdateGroup {
     /** An overtaken processor waits this long for a later one that is still running. It then continues without a group. */
     private static final long RETRY_WAIT_MILLIS = 200;
 
+    /** A group of this size shows that calls wait for the key all the time. */
+    private static final int CROWD = 4;
+
+    private static final int WRITES_PER_TURN = 20;
+    private static final long TURN_MILLIS_MAX = 150;
+
+    /**
+     * The time for which the other instances leave a crowded key to this one. Without turns, every second write would be overtaken.
+     *
+     * @param callers how many calls a group waits for
+     */
+    private record Turn(long endNanos, int callers) {}
+
     private record Write(
             QueuedUpdate<?, ?> owner, Step.Write step, Recent before, CompletableFuture<Outcome> outcome) {}
 
@@ -58,6 +71,12 @@ final class UpdateGroup {
     private Runnable cancelAlarm = () -> {};
     private @Nullable Write last;
     private volatile boolean hasSent;
+    private volatile long sentNanos;
+    private boolean followsOvertaken;
+
+    /** Null unless the group begins with the last write of this instance, and not with an answer of the cluster. */
+    private @Nullable Turn turn;
+
     private volatile boolean hasEnded;
 
     /** The entry that the next processor sees. Its revision is the one that the group began with. */
@@ -108,6 +127,11 @@ final class UpdateGroup {
     /** Returns the next member, or null if this one is the last. */
     private @Nullable QueuedUpdate<?, ?> add(QueuedUpdate<?, ?> member, Step step) {
         var before = entry;
+        if (turn != null && last == null && !(step instanceof Step.Write)) {
+            // Only a write would prove that the entry is current.
+            retry(member);
+            return null;
+        }
         if (step instanceof Step.Leave) {
             afterLastWrite(member, stored -> {
                 member.accept(0);
@@ -200,6 +224,7 @@ final class UpdateGroup {
         var writes = List.copyOf(unsent);
         unsent.clear();
         hasSent = true;
+        sentNanos = System.nanoTime();
         store.connection().together(() -> {
             for (int i = 0; i < writes.size(); i++) {
                 submit(writes.get(i), i == writes.size() - 1);
@@ -230,29 +255,63 @@ final class UpdateGroup {
                 .exceptionally(write.outcome()::completeExceptionally);
     }
 
-    /** An overtaken group continues without a read. So it is ahead of the instance that has won, and the two take turns. */
     private void end() {
         hasEnded = true;
         send();
         CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new)).whenComplete((done, failure) -> {
-            var next = queues.next(
-                    key,
-                    Stream.generate(again::poll)
-                            .takeWhile(Objects::nonNull)
-                            .sorted(Comparator.comparingLong(member -> member.number))
-                            .toList());
-            if (next == null) {
-                return;
-            }
-            var group = new UpdateGroup(queues, key, next);
-            if (failure == null
-                    && last != null
-                    && next.number <= currentFor
-                    && last.outcome().join() instanceof Refusal.PreconditionFailed refused) {
-                group.begin(refused.current(), currentFor);
+            var outcome = failure == null && last != null ? last.outcome().join() : null;
+
+            if (outcome instanceof Refusal.PreconditionFailed refused) {
+                next().ifPresent(group -> retryIn(group, refused));
+            } else if (outcome instanceof DataOutcome.Written written && (turn != null || members.size() >= CROWD)) {
+                continueTurn(new Recent(Objects.requireNonNull(entry).value(), written.revision(), written.version()));
             } else {
-                group.read();
+                next().ifPresent(UpdateGroup::read);
             }
         });
+    }
+
+    /** A turn ends with a pause of about one write, in which another instance can win. */
+    private void continueTurn(Recent stored) {
+        long now = System.nanoTime();
+        var own = turn == null
+                ? new Turn(now + TimeUnit.MILLISECONDS.toNanos(turnMillis()), members.size())
+                : new Turn(turn.endNanos(), Math.max(turn.callers(), members.size()));
+        if (own.endNanos() - now > 0) {
+            queues.gather(key, own.callers()).thenRun(() -> next().ifPresent(group -> group.beginInTurn(own, stored)));
+        } else {
+            Pauses.of(1 + turnMillis() / WRITES_PER_TURN).thenRun(() -> next().ifPresent(UpdateGroup::read));
+        }
+    }
+
+    private long turnMillis() {
+        return Math.min(
+                TURN_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(WRITES_PER_TURN * (System.nanoTime() - sentNanos)));
+    }
+
+    private Optional<UpdateGroup> next() {
+        var overtaken = Stream.generate(again::poll)
+                .takeWhile(Objects::nonNull)
+                .sorted(Comparator.comparingLong(member -> member.number))
+                .toList();
+        return Optional.ofNullable(queues.next(key, overtaken)).map(member -> new UpdateGroup(queues, key, member));
+    }
+
+    /** A crowd first leaves the winner its turn. Further attempts need no read, so they get ahead of the winner. */
+    private void retryIn(UpdateGroup group, Refusal.PreconditionFailed refused) {
+        group.followsOvertaken = true;
+        if (!followsOvertaken && members.size() >= CROWD) {
+            Pauses.of(Math.min(turnMillis(), group.first.left().toMillis() / 4)).thenRun(group::read);
+        } else if (group.first.number <= currentFor) {
+            group.begin(refused.current(), currentFor);
+        } else {
+            group.read();
+        }
+    }
+
+    private void beginInTurn(Turn own, Recent stored) {
+        turn = own;
+        entry = stored;
+        run(first);
     }
 }

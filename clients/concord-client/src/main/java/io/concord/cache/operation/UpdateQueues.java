@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -18,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  * members from here. The wait counts towards a call's timeout. Thread-safe.
  */
 final class UpdateQueues {
+    private static final long GATHER_MILLIS = 3;
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** A key is present while it has a group. */
     private final Map<Key, Deque<QueuedUpdate<?, ?>>> waiting = new HashMap<>();
+
+    /** Each action checks whether enough calls wait for its key. */
+    private final Map<Key, Runnable> gathering = new ConcurrentHashMap<>();
 
     private long arrivals;
     private volatile long tooOldUntilNanos = System.nanoTime();
@@ -29,16 +34,37 @@ final class UpdateQueues {
     <V, R> CompletionStage<OperationResult<R>> add(
             Call<?, V> call, Key key, Function<EntryState<V>, Decision<R>> decide) {
         var update = new QueuedUpdate<>(call, key, decide);
-        synchronized (this) {
-            update.number = ++arrivals;
-            var queue = waiting.putIfAbsent(key, new ArrayDeque<>());
-            if (queue != null) {
-                queue.add(withAlarm(queue, update));
-                return update.result;
-            }
+        if (enqueue(key, update)) {
+            gathering.getOrDefault(key, () -> {}).run();
+        } else {
+            new UpdateGroup(this, key, update).read();
         }
-        new UpdateGroup(this, key, update).read();
         return update.result;
+    }
+
+    /** Returns false if the key has no group, so that the call must begin one. */
+    private synchronized boolean enqueue(Key key, QueuedUpdate<?, ?> update) {
+        update.number = ++arrivals;
+        var queue = waiting.putIfAbsent(key, new ArrayDeque<>());
+        return queue != null && queue.add(withAlarm(queue, update));
+    }
+
+    /** Completes when so many calls wait for the key, or after a short time. */
+    CompletionStage<?> gather(Key key, int calls) {
+        var enough = Pauses.of(GATHER_MILLIS);
+        Runnable check = () -> {
+            if (hasWaiting(key, calls)) {
+                enough.complete(true);
+            }
+        };
+        gathering.put(key, check);
+        check.run();
+        return enough.thenRun(() -> gathering.remove(key));
+    }
+
+    private synchronized boolean hasWaiting(Key key, int calls) {
+        var queue = waiting.get(key);
+        return queue != null && queue.size() >= calls;
     }
 
     /** Returns the number of the last call. A request that is sent now shows a state that is current for all calls up to it. */

@@ -91,8 +91,11 @@ public final class WriterTurn<V> {
                     .thenApply(deleted ->
                             new WriteResult<>(true, deleted.changed() ? deleted.revision() : 0, 0, seen.state()));
         }
+        // The revision of a present entry shows any change. An absent one can have been removed meanwhile.
         return interruption
-                .thenCompose(wasLost -> wasLost ? changes(key, seen).thenApply(KeyChanges::areNone) : Stages.DONE)
+                .thenCompose(wasLost -> wasLost && seen.state().revision() == 0
+                        ? changes(key, seen).thenApply(KeyChanges::areNone)
+                        : Stages.DONE)
                 .thenCompose(unchanged -> unchanged
                         ? put(access, key, write, seen)
                         : CompletableFuture.completedFuture(new WriteResult<>(false, 0, 0, EntryState.<V>absent())));
