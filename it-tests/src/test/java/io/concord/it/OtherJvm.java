@@ -51,13 +51,17 @@ public final class OtherJvm implements AutoCloseable {
 
     /** Returns the command that runs a main class in a small JVM. */
     static List<String> command(String classPath, Class<?> main, String... arguments) {
+        return command(classPath, main.getName(), arguments);
+    }
+
+    static List<String> command(String classPath, String main, String... arguments) {
         var command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx192m",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 classPath,
-                main.getName()));
+                main));
         command.addAll(List.of(arguments));
         return command;
     }

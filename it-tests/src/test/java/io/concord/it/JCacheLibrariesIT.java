@@ -1,0 +1,147 @@
+package io.concord.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.embedded.EmbeddedConcord;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs released libraries that call JCache in two JVMs. Their application gets only Concord's jar and a file of settings. */
+@Tag("long")
+@BesideSharedCluster
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class JCacheLibrariesIT {
+    static final List<String> LIBRARIES = List.of("shiro", "resilience4j", "cayenne", "dubbo");
+
+    private Path project;
+    private Path database;
+    private EmbeddedConcord store;
+    private OtherJvm first;
+    private OtherJvm second;
+
+    @BeforeAll
+    void build(@TempDir Path directory) throws Exception {
+        var copy = OutsideProject.copy(Clusters.projectHome().resolve("it-tests/src/jcache-libraries"), directory);
+        copy.build("compile", "dependency:copy-dependencies");
+        project = copy.home();
+        database = directory.resolve("database");
+    }
+
+    @AfterEach
+    void stop() {
+        first.close();
+        second.close();
+        store.close();
+    }
+
+    @ParameterizedTest
+    @FieldSource("LIBRARIES")
+    void each_instance_loads_once_until_either_evicts(String library) throws IOException {
+        start(library);
+        assertBothRead("admin", 1);
+
+        change(first, "guest");
+        assertBothRead("guest", 2);
+
+        change(second, "admin");
+        assertBothRead("admin", 3);
+    }
+
+    @ParameterizedTest
+    @FieldSource("LIBRARIES")
+    void an_instance_that_has_never_read_evicts_in_the_other(String library) throws IOException {
+        start(library);
+        assertThat(first.execute("read")).isEqualTo("admin");
+
+        change(second, "guest");
+
+        assertThat(first.execute("read")).isEqualTo("guest");
+    }
+
+    @ParameterizedTest
+    @FieldSource("LIBRARIES")
+    @ValueSource(strings = "shiro-shared")
+    void a_slow_load_keeps_no_revoked_role(String library) throws IOException {
+        start(library);
+        assertThat(first.execute("begin-slow-read")).isEqualTo("admin");
+
+        change(second, "guest");
+        first.execute("end-slow-read");
+
+        assertThat(List.of(first.execute("read"), second.execute("read"))).containsOnly("guest");
+    }
+
+    /** Shiro reads the key again just before its put, and then finds the value of the other thread. */
+    @ParameterizedTest
+    @ValueSource(strings = {"shiro", "shiro-shared"})
+    void a_slow_load_of_shiro_does_not_replace_a_newer_load(String settings) throws IOException {
+        start(settings);
+        assertThat(first.execute("begin-slow-read")).isEqualTo("admin");
+
+        change(second, "guest");
+        assertThat(first.execute("read")).isEqualTo("guest");
+        first.execute("end-slow-read");
+
+        assertThat(List.of(first.execute("read"), second.execute("read"))).containsOnly("guest");
+    }
+
+    @Test
+    void both_instances_see_a_login_a_revoked_role_and_a_logout_of_shiro() throws IOException {
+        start("shiro");
+
+        var session = first.execute("login alice");
+        assertThat(second.execute("user " + session)).isEqualTo("alice as admin");
+
+        change(first, "guest");
+        assertThat(second.execute("user " + session)).isEqualTo("alice");
+
+        second.execute("logout " + session);
+        assertThat(first.execute("user " + session)).isEqualTo("null");
+    }
+
+    private void assertBothRead(String row, int loadsOfEach) throws IOException {
+        for (var instance : List.of(first, second, first, second)) {
+            assertThat(instance.execute("read")).isEqualTo(row);
+            assertThat(instance.execute("loads")).as("loads").asInt().isEqualTo(loadsOfEach);
+        }
+    }
+
+    private void change(OtherJvm instance, String row) throws IOException {
+        Files.writeString(database, row);
+        instance.execute("evict");
+    }
+
+    /** Takes the folder of the settings, whose name begins with the library. */
+    private void start(String settings) throws IOException {
+        Files.writeString(database, "admin");
+        store = EmbeddedConcord.start();
+        var classPath = String.join(
+                File.pathSeparator,
+                System.getProperty("client.jar"),
+                project + "/settings/" + settings,
+                project + "/target/classes",
+                project + "/target/dependency/*");
+        var command = OtherJvm.command(classPath, "shop.Shop", settings.replaceFirst("-.*", ""));
+        command.addAll(
+                1,
+                List.of(
+                        "-Ddatabase=" + database,
+                        "-Dconcord.client.timeout-millis=" + Clusters.REQUEST_TIMEOUT_MILLIS));
+        var environment = Map.of("CONCORD_ENDPOINTS", store.endpoint(), "CONCORD_TOKEN", store.token());
+        first = OtherJvm.start(command, environment);
+        second = OtherJvm.start(command, environment);
+    }
+}
