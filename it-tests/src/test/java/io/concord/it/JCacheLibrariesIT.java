@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @BesideSharedCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+// Justification: each test starts the store and the instances itself, because its argument chooses their settings.
+@SuppressWarnings("NullAway.Init")
 class JCacheLibrariesIT {
     static final List<String> LIBRARIES = List.of("shiro", "resilience4j", "cayenne", "dubbo");
 
