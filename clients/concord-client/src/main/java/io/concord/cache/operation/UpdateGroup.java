@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,19 +42,6 @@ final class UpdateGroup {
 
     /** An overtaken processor waits this long for a later one that is still running. It then continues without a group. */
     private static final long RETRY_WAIT_MILLIS = 200;
-
-    /** A group of this size shows that calls wait for the key all the time. */
-    private static final int CROWD = 4;
-
-    private static final int WRITES_PER_TURN = 20;
-    private static final long TURN_MILLIS_MAX = 150;
-
-    /**
-     * The time for which the other instances leave a crowded key to this one. Without turns, every second write would be overtaken.
-     *
-     * @param callers how many calls a group waits for
-     */
-    private record Turn(long endNanos, int callers) {}
 
     private record Write(
             QueuedUpdate<?, ?> owner, Step.Write step, Recent before, CompletableFuture<Outcome> outcome) {}
@@ -77,6 +65,12 @@ final class UpdateGroup {
     /** Null unless the group begins with the last write of this instance, and not with an answer of the cluster. */
     private @Nullable Turn turn;
 
+    /** Completes when a group of a turn stops waiting for further calls. */
+    private CompletableFuture<Boolean> closing = Stages.DONE;
+
+    /** The callers get their results after this, so that their next calls find the next group open. */
+    private volatile CompletableFuture<Boolean> successor = Stages.DONE;
+
     private volatile boolean hasEnded;
 
     /** The entry that the next processor sees. Its revision is the one that the group began with. */
@@ -93,11 +87,15 @@ final class UpdateGroup {
     }
 
     void read() {
+        read(this::begin);
+    }
+
+    private void read(ObjLongConsumer<Optional<Entry>> then) {
         long arrivals = queues.arrivals();
         Stages.of(() -> first.call.access().within(first.left()).readEncoded(key))
                 .whenComplete((found, failure) -> {
                     if (failure == null) {
-                        begin(found.entry(), arrivals);
+                        then.accept(found.entry(), arrivals);
                     } else {
                         first.fail(failure);
                         // A closed connection fails at once. The pause keeps a long queue off the stack.
@@ -115,6 +113,12 @@ final class UpdateGroup {
 
     private void run(QueuedUpdate<?, ?> member) {
         member.decide(entry).thenAccept(step -> {
+            if (turn != null && step instanceof Step.Write write && entry != null && canShare(member, write, entry)) {
+                hold(new Write(member, write, entry, new CompletableFuture<>()));
+                (members.size() < turn.callers() ? queues.whenWaiting(key, closing) : Stages.DONE)
+                        .thenRun(this::runArrived);
+                return;
+            }
             var next = add(member, step);
             if (next == null) {
                 end();
@@ -122,6 +126,24 @@ final class UpdateGroup {
                 run(next);
             }
         });
+    }
+
+    /** In a turn, a processor runs as its call arrives. That saves putting its thread to sleep. */
+    private void runArrived() {
+        currentFor = queues.arrivals();
+        var next = take();
+        if (next == null) {
+            successor = new CompletableFuture<>();
+            end();
+        } else {
+            run(next);
+        }
+    }
+
+    private boolean canShare(QueuedUpdate<?, ?> member, Step.Write write, Recent before) {
+        return member.mayShareRequest()
+                && queues.canReplace()
+                && Math.max(before.value().size(), write.content().value().size()) <= VALUE_BYTES_MAX;
     }
 
     /** Returns the next member, or null if this one is the last. */
@@ -139,11 +161,7 @@ final class UpdateGroup {
             });
             return take();
         }
-        if (step instanceof Step.Write write
-                && before != null
-                && member.mayShareRequest()
-                && queues.canReplace()
-                && Math.max(before.value().size(), write.content().value().size()) <= VALUE_BYTES_MAX) {
+        if (step instanceof Step.Write write && before != null && canShare(member, write, before)) {
             currentFor = queues.arrivals();
             var next = take();
             if (next != null || last != null) {
@@ -193,7 +211,7 @@ final class UpdateGroup {
 
     private void settle(QueuedUpdate<?, ?> member, @Nullable Outcome outcome, @Nullable Throwable failure) {
         if (outcome instanceof DataOutcome.Written written) {
-            member.accept(written.revision());
+            successor.thenRun(() -> member.accept(written.revision()));
         } else if (failure == null) {
             retry(member);
         } else if (OpeningRequest.isTooOld(failure)) {
@@ -258,35 +276,34 @@ final class UpdateGroup {
     private void end() {
         hasEnded = true;
         send();
-        CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new)).whenComplete((done, failure) -> {
-            var outcome = failure == null && last != null ? last.outcome().join() : null;
+        CompletableFuture.allOf(members.toArray(CompletableFuture<?>[]::new))
+                .whenComplete((done, failure) -> {
+                    var outcome =
+                            failure == null && last != null ? last.outcome().join() : null;
 
-            if (outcome instanceof Refusal.PreconditionFailed refused) {
-                next().ifPresent(group -> retryIn(group, refused));
-            } else if (outcome instanceof DataOutcome.Written written && (turn != null || members.size() >= CROWD)) {
-                continueTurn(new Recent(Objects.requireNonNull(entry).value(), written.revision(), written.version()));
-            } else {
-                next().ifPresent(UpdateGroup::read);
-            }
-        });
+                    if (outcome instanceof Refusal.PreconditionFailed refused) {
+                        next().ifPresent(group -> retryIn(group, refused));
+                    } else if (outcome instanceof DataOutcome.Written written
+                            && (turn != null || members.size() >= Turn.CROWD)) {
+                        continueTurn(new Recent(
+                                Objects.requireNonNull(entry).value(), written.revision(), written.version()));
+                    } else {
+                        next().ifPresent(UpdateGroup::read);
+                    }
+                })
+                .whenComplete((done, failure) -> successor.complete(true));
     }
 
     /** A turn ends with a pause of about one write, in which another instance can win. */
     private void continueTurn(Recent stored) {
-        long now = System.nanoTime();
-        var own = turn == null
-                ? new Turn(now + TimeUnit.MILLISECONDS.toNanos(turnMillis()), members.size())
-                : new Turn(turn.endNanos(), Math.max(turn.callers(), members.size()));
-        if (own.endNanos() - now > 0) {
-            queues.gather(key, own.callers()).thenRun(() -> next().ifPresent(group -> group.beginInTurn(own, stored)));
+        var own = turn == null ? Turn.afterWrite(sentNanos, members.size()) : turn.withAtLeast(members.size());
+        var pause = own.pauseOfWrites(1);
+        if (own.isOver() || members.size() == 1) {
+            pause.thenRun(() -> next().ifPresent(UpdateGroup::read));
         } else {
-            Pauses.of(1 + turnMillis() / WRITES_PER_TURN).thenRun(() -> next().ifPresent(UpdateGroup::read));
+            queues.whenWaiting(key, pause)
+                    .thenRun(() -> next().ifPresent(group -> group.beginInTurn(own, stored, pause)));
         }
-    }
-
-    private long turnMillis() {
-        return Math.min(
-                TURN_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(WRITES_PER_TURN * (System.nanoTime() - sentNanos)));
     }
 
     private Optional<UpdateGroup> next() {
@@ -300,8 +317,8 @@ final class UpdateGroup {
     /** A crowd first leaves the winner its turn. Further attempts need no read, so they get ahead of the winner. */
     private void retryIn(UpdateGroup group, Refusal.PreconditionFailed refused) {
         group.followsOvertaken = true;
-        if (!followsOvertaken && members.size() >= CROWD) {
-            Pauses.of(Math.min(turnMillis(), group.first.left().toMillis() / 4)).thenRun(group::read);
+        if (!followsOvertaken && members.size() >= Turn.CROWD) {
+            group.readAfter(Turn.afterWrite(sentNanos, 0), refused.current());
         } else if (group.first.number <= currentFor) {
             group.begin(refused.current(), currentFor);
         } else {
@@ -309,7 +326,23 @@ final class UpdateGroup {
         }
     }
 
-    private void beginInTurn(Turn own, Recent stored) {
+    /** Waits until the turn of another instance is over, or until that instance stops writing. */
+    private void readAfter(Turn other, Optional<Entry> seen) {
+        other.pauseOfWrites(2)
+                .thenRun(() -> read((found, arrivals) -> {
+                    boolean isIdle = found.map(Entry::revision).equals(seen.map(Entry::revision));
+                    if (isIdle
+                            || other.isOver()
+                            || first.left().compareTo(first.call.timeout().dividedBy(2)) < 0) {
+                        begin(found, arrivals);
+                    } else {
+                        readAfter(other, found);
+                    }
+                }));
+    }
+
+    private void beginInTurn(Turn own, Recent stored, CompletableFuture<Boolean> limit) {
+        closing = limit;
         turn = own;
         entry = stored;
         run(first);

@@ -1,5 +1,6 @@
 package io.concord.cache.operation;
 
+import io.concord.cache.store.Stages;
 import io.concord.core.model.Key;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -19,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * members from here. The wait counts towards a call's timeout. Thread-safe.
  */
 final class UpdateQueues {
-    private static final long GATHER_MILLIS = 3;
+
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** A key is present while it has a group. */
     private final Map<Key, Deque<QueuedUpdate<?, ?>>> waiting = new HashMap<>();
 
-    /** Each action checks whether enough calls wait for its key. */
-    private final Map<Key, Runnable> gathering = new ConcurrentHashMap<>();
+    /** Each future completes at the next call of its key. */
+    private final Map<Key, CompletableFuture<Boolean>> awaited = new ConcurrentHashMap<>();
 
     private long arrivals;
     private volatile long tooOldUntilNanos = System.nanoTime();
@@ -35,7 +37,7 @@ final class UpdateQueues {
             Call<?, V> call, Key key, Function<EntryState<V>, Decision<R>> decide) {
         var update = new QueuedUpdate<>(call, key, decide);
         if (enqueue(key, update)) {
-            gathering.getOrDefault(key, () -> {}).run();
+            awaited.getOrDefault(key, Stages.DONE).complete(true);
         } else {
             new UpdateGroup(this, key, update).read();
         }
@@ -49,22 +51,15 @@ final class UpdateQueues {
         return queue != null && queue.add(withAlarm(queue, update));
     }
 
-    /** Completes when so many calls wait for the key, or after a short time. */
-    CompletionStage<?> gather(Key key, int calls) {
-        var enough = Pauses.of(GATHER_MILLIS);
-        Runnable check = () -> {
-            if (hasWaiting(key, calls)) {
-                enough.complete(true);
-            }
-        };
-        gathering.put(key, check);
-        check.run();
-        return enough.thenRun(() -> gathering.remove(key));
-    }
-
-    private synchronized boolean hasWaiting(Key key, int calls) {
-        var queue = waiting.get(key);
-        return queue != null && queue.size() >= calls;
+    /** Completes when a call waits for the key, and at the limit at the latest. */
+    synchronized CompletionStage<?> whenWaiting(Key key, CompletionStage<Boolean> limit) {
+        if (!Objects.requireNonNull(waiting.get(key)).isEmpty()) {
+            return Stages.DONE;
+        }
+        var arrival = new CompletableFuture<Boolean>();
+        awaited.put(key, arrival);
+        limit.thenAccept(arrival::complete);
+        return arrival.thenRun(() -> awaited.remove(key));
     }
 
     /** Returns the number of the last call. A request that is sent now shows a state that is current for all calls up to it. */
