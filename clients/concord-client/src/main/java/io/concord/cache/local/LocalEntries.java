@@ -236,8 +236,9 @@ public final class LocalEntries implements ResultStore {
 
     private LocalMap.Entry entry(
             Object key, Object value, @Nullable Key name, int[] fingerprints, long stamp, long now) {
-        long ttl = nanos(setup.timeToLive());
-        long idle = nanos(setup.timeToIdle());
+        boolean isEternal = CacheSetup.isUnset(setup.expiry());
+        long ttl = isEternal ? Long.MAX_VALUE : nanos(setup.timeToLive());
+        long idle = isEternal ? Long.MAX_VALUE : nanos(setup.timeToIdle());
         // A load of an outage also expires after it, because a writer may have stopped with unsent evictions.
         long limit = servesStale && isOffline.getAsBoolean() ? staleNanosMax : Long.MAX_VALUE;
         return new LocalMap.Entry(

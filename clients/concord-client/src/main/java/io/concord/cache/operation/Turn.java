@@ -13,8 +13,8 @@ record Turn(long endNanos, long writeMillis, int callers) {
     /** A group of this size shows that calls wait for the key all the time. */
     static final int CROWD = 4;
 
-    private static final int WRITES = 20;
-    private static final long MILLIS_MAX = 200;
+    private static final int WRITES = 30;
+    private static final long MILLIS_MAX = 300;
 
     /** Returns a turn that begins now, at the end of a write. */
     static Turn afterWrite(long sentNanos, int callers) {

@@ -38,7 +38,10 @@ public final class LongKeys {
 
     /** Returns the name of the entry whose key has this text. */
     static Key name(String text) {
-        return new Key(text.getBytes(StandardCharsets.UTF_8).length <= Limits.KEY_BYTES_MAX ? text : shortened(text));
+        // A character takes at most three bytes, so most keys need no encoding here.
+        boolean fits = text.length() <= Limits.KEY_BYTES_MAX / 3
+                || text.getBytes(StandardCharsets.UTF_8).length <= Limits.KEY_BYTES_MAX;
+        return new Key(fits ? text : shortened(text));
     }
 
     /** Returns whether a name contains a digest instead of the whole key. */
