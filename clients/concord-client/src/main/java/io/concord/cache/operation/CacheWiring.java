@@ -51,7 +51,7 @@ public record CacheWiring<K, V>(
     }
 
     /**
-     * Notes a hit of this thread. Its next put is then an update, such as that of a counter, and must not be dropped. The exception is
+     * Notes a hit of this thread. Its next put is then an update, for example of a counter, and must not be dropped. The exception is
      * the read by which a library's own put, such as Shiro's, gets the previous value.
      */
     public void hit(Object key) {

@@ -3,7 +3,7 @@ package io.concord.cache.operation;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Waits without a thread. Uses the JDK's timer, because that of a closed manager drops its tasks. Dependent steps must not block. */
+/** Waits without a thread. Uses the JDK's timer, because the timer of a closed manager drops its tasks. Dependent steps must not block. */
 final class Pauses {
     private Pauses() {}
 

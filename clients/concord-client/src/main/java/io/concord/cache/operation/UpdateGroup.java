@@ -40,7 +40,7 @@ final class UpdateGroup {
     /** A write waits this long for the later processors, which may be slow, or may wait for its caller. */
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** An overtaken processor waits this long for a later one that is still running. It then continues without a group. */
+    /** An overtaken processor waits this long for a later processor that is still running. It then continues without a group. */
     private static final long RETRY_WAIT_MILLIS = 200;
 
     private record Write(
@@ -73,7 +73,7 @@ final class UpdateGroup {
 
     private volatile boolean hasEnded;
 
-    /** The entry that the next processor sees. Its revision is the one that the group began with. */
+    /** The entry that the next processor sees. It has the revision of the group's first entry. */
     private @Nullable Recent entry;
 
     /** The number of the last call for which that entry is current. */

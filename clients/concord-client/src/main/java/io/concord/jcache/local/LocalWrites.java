@@ -186,7 +186,7 @@ public record LocalWrites<K, V>(LocalParts<K, V> cache) {
     /**
      * Loads keys that the caller has just read, and returns their values.
      *
-     * @param replacing whether the values replace those of all instances. A key without a value is then evicted
+     * @param replacing whether the loaded values replace the values of all instances. A key without a value is then evicted
      */
     Map<K, V> load(Set<K> keys, boolean replacing) {
         long stamp = cache.results.stamp();
