@@ -5,7 +5,6 @@ import io.concord.spring.ConcordCacheManagerBuilder;
 import io.concord.spring.boot.internal.cache.Managers;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -15,6 +14,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Fallback;
@@ -46,6 +46,14 @@ public final class ConcordAutoConfiguration {
             ConcordCacheProperties properties,
             Environment environment,
             ResourceLoader resources) {
+        return builder(connection, properties, environment, resources);
+    }
+
+    private static ConcordCacheManagerBuilder builder(
+            ClientConnection connection,
+            ConcordCacheProperties properties,
+            Environment environment,
+            ResourceLoader resources) {
         var builder = ConcordCacheManager.builder(null, connection.ofCaches());
         var names = Binder.get(environment).bind("spring.cache.cache-names", Bindable.listOf(String.class));
         var named = CacheNames.needBrackets(environment) ? ConcordCacheProperties.in(environment) : properties;
@@ -57,6 +65,13 @@ public final class ConcordAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
     ConcordCacheManager cacheManager(
+            ConcordCacheManagerBuilder builder,
+            ObjectProvider<ConcordCacheManagerBuilderCustomizer> builderCustomizers,
+            ObjectProvider<BootCustomizers> customizers) {
+        return build(builder, builderCustomizers, customizers);
+    }
+
+    private static ConcordCacheManager build(
             ConcordCacheManagerBuilder builder,
             ObjectProvider<ConcordCacheManagerBuilderCustomizer> builderCustomizers,
             ObjectProvider<BootCustomizers> customizers) {
@@ -77,14 +92,15 @@ public final class ConcordAutoConfiguration {
         return cacheManager(builder, builderCustomizers, customizers);
     }
 
-    @Bean
-    Managers concordManagers(
-            ConfigurableListableBeanFactory beans,
-            ObjectProvider<ConcordCacheManagerBuilderCustomizer> builderCustomizers,
-            ObjectProvider<BootCustomizers> customizers) {
-        return new Managers(
-                beans,
-                () -> cacheManager(beans.getBean(ConcordCacheManagerBuilder.class), builderCustomizers, customizers));
+    /** Builds a manager that is no bean, also if the conditions of this class do not hold. */
+    static ConcordCacheManager spareManager(ApplicationContext context, ClientConnection connection) {
+        var environment = context.getEnvironment();
+        return build(
+                context.getBeanProvider(ConcordCacheManagerBuilder.class)
+                        .getIfAvailable(() ->
+                                builder(connection, ConcordCacheProperties.in(environment), environment, context)),
+                context.getBeanProvider(ConcordCacheManagerBuilderCustomizer.class),
+                context.getBeanProvider(BootCustomizers.class));
     }
 
     /** The manager behind Spring's caches, which closes it. */

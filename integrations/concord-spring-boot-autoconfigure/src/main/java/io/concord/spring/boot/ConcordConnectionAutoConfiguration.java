@@ -4,6 +4,7 @@ import io.concord.client.Concord;
 import io.concord.client.ConcordBuilder;
 import io.concord.jcache.ConcordCachingProvider;
 import io.concord.spring.ConcordCachePostProcessor;
+import io.concord.spring.boot.internal.cache.Managers;
 import java.util.List;
 import java.util.Properties;
 import org.springframework.beans.factory.BeanFactory;
@@ -128,6 +129,12 @@ public final class ConcordConnectionAutoConfiguration {
         @ConditionalOnMissingBean
         static ConcordCachePostProcessor concordCachePostProcessor() {
             return new ConcordCachePostProcessor();
+        }
+
+        @Bean(Managers.BEAN)
+        static Managers concordManagers(ConfigurableApplicationContext context, ClientConnection connection) {
+            return new Managers(
+                    context.getBeanFactory(), () -> ConcordAutoConfiguration.spareManager(context, connection));
         }
 
         @Bean

@@ -1,5 +1,6 @@
 package io.concord.spring.boot.internal.cache;
 
+import io.concord.spi.Suspendable;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.internal.ManagerBeans;
 import java.util.Comparator;
@@ -16,7 +17,9 @@ import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Finds the real cache manager. Its bean can have another class: a library may wrap it, and a test may replace it. */
-public class Managers implements DisposableBean {
+public class Managers implements DisposableBean, Suspendable {
+    public static final String BEAN = "concordManagers";
+
     private final ConfigurableListableBeanFactory beans;
     private final SingletonSupplier<ConcordCacheManager> spare;
     private volatile boolean hasSpare;
@@ -26,6 +29,11 @@ public class Managers implements DisposableBean {
         this.beans = beans;
         this.spare = SingletonSupplier.of(() -> {
             var built = builder.get();
+            // Invalid settings fail here, so that only an open manager is kept.
+            built.getCacheManager();
+            // The manager then stays open until the application's beans are destroyed.
+            built.setBeanFactory(beans);
+            built.setBeanName(BEAN);
             hasSpare = true;
             return built;
         });
@@ -64,9 +72,14 @@ public class Managers implements DisposableBean {
                 .map(named -> (ConcordCacheManager) named.getValue().manager());
     }
 
-    /** Returns the manager of the context. If a test has replaced it, Hibernate and the follower of a database get one of their own. */
+    /** Returns the manager of the context. If there is none, Hibernate and the follower of a database get one of their own. */
     public ConcordCacheManager real() {
         return unique(beans).orElseGet(spare::obtain);
+    }
+
+    @Override
+    public Runnable suspend() {
+        return Suspendable.all(hasSpare ? Stream.of(spare.obtain().getCacheManager()) : Stream.empty());
     }
 
     @Override
