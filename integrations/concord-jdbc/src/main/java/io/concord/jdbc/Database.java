@@ -104,11 +104,12 @@ final class Database {
     }
 
     /** Returns an obstacle that the catalog cannot know; empty if there is none. */
-    String obstacleOf(Effect effect, Connection connection) throws SQLException {
+    String obstacleOf(Effect effect, Connection connection, boolean isReplica) throws SQLException {
         if (!catalog().coversAll(usedDatabases)) {
             return "the application has run USE with " + usedDatabases + ", so a connection may be in another database";
         }
-        if (!schema.address().equals(addressOf(connection))) {
+        // A replica has an address of its own. Replicas checks which database it copies.
+        if (!isReplica && !schema.address().equals(addressOf(connection))) {
             return "it reads another database than that of the primary DataSource. Only one database is followed";
         }
         return !temporaryTables.isEmpty()
