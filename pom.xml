@@ -159,6 +159,8 @@
     <!-- The last line for Java 17. -->
     <jooq.version>3.19.40</jooq.version>
     <hikari.version>7.0.2</hikari.version>
+    <!-- The last line under the Apache License. -->
+    <liquibase.version>4.33.0</liquibase.version>
     <druid.version>1.2.27</druid.version>
     <c3p0.version>0.12.0</c3p0.version>
     <felix-framework.version>7.0.5</felix-framework.version>

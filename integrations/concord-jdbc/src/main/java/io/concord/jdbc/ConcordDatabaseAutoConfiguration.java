@@ -1,8 +1,8 @@
 package io.concord.jdbc;
 
-import io.concord.spring.ConcordCacheManagerBuilder;
 import io.concord.spring.boot.ConcordAutoConfiguration;
 import io.concord.spring.boot.ConcordCacheManagerBuilderCustomizer;
+import io.concord.spring.boot.ConcordConnectionAutoConfiguration;
 import io.concord.spring.boot.internal.cache.Managers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -28,14 +28,14 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Lets the starter's caches follow the tables of {@code concord.database.tables}. */
+/** Evicts the tables of {@code concord.database.tables} when the application writes them, and lets the starter's caches follow them. */
 @AutoConfiguration(
-        after = ConcordAutoConfiguration.class,
+        after = {ConcordConnectionAutoConfiguration.class, ConcordAutoConfiguration.class},
         beforeName = {
             "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
             "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
         })
-@ConditionalOnBean(ConcordCacheManagerBuilder.class)
+@ConditionalOnBean(Managers.class)
 @Conditional(ConcordDatabaseAutoConfiguration.OnTables.class)
 @EnableConfigurationProperties(ConcordDatabaseProperties.class)
 public final class ConcordDatabaseAutoConfiguration {
@@ -59,14 +59,15 @@ public final class ConcordDatabaseAutoConfiguration {
 
     @Bean
     ConcordCacheManagerBuilderCustomizer concordDatabaseCustomizer(ObservedDataSources sources) {
-        return builder -> builder.databaseFollower(sources.follower);
+        return builder ->
+                builder.databaseFollower(began -> sources.follower.beginLoad(sources.replicas.oldestData(began)));
     }
 
     @Bean
     @Lazy(false)
     FollowerLifeCycle concordFollowerLifeCycle(
             ObservedDataSources sources, ListableBeanFactory beans, ConcordDatabaseProperties settings) {
-        return new FollowerLifeCycle(sources.follower, beans, settings);
+        return new FollowerLifeCycle(sources, beans, settings);
     }
 
     @Configuration(proxyBeanMethods = false)

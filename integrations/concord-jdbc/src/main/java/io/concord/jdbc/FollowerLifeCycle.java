@@ -1,5 +1,6 @@
 package io.concord.jdbc;
 
+import io.concord.spring.ConcordCacheManagerBuilder;
 import java.util.Arrays;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +13,17 @@ import org.springframework.util.ClassUtils;
 
 /** Starts to follow the database once the context has its beans, and refuses the combinations in which results could get old. */
 final class FollowerLifeCycle implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+
+    private final ObservedDataSources sources;
     private final Follower follower;
     private final ListableBeanFactory beans;
     private final ConcordDatabaseProperties settings;
     private @Nullable Watcher watcher;
-    private @Nullable Connections connections;
+    private volatile @Nullable Connections connections;
 
-    FollowerLifeCycle(Follower follower, ListableBeanFactory beans, ConcordDatabaseProperties settings) {
-        this.follower = follower;
+    FollowerLifeCycle(ObservedDataSources sources, ListableBeanFactory beans, ConcordDatabaseProperties settings) {
+        this.sources = sources;
+        this.follower = sources.follower;
         this.beans = beans;
         this.settings = settings;
     }
@@ -38,6 +42,21 @@ final class FollowerLifeCycle implements SmartInitializingSingleton, SmartLifecy
 
     @Override
     public void afterSingletonsInstantiated() {
+        // Invalid settings of the client must fail the start, and not the first write.
+        follower.database.changes();
+        var source = RoutedPrimary.of(followedSource(), sources);
+        // An instance without the starter's caches only evicts.
+        if (hasBean(ConcordCacheManagerBuilder.class.getName())) {
+            var ofJpa = ofJpa();
+            follower.sessions = has("org.mybatis.spring.SqlSessionHolder") ? MyBatisSessions.of(beans, ofJpa) : ofJpa;
+            sources.replicas.positions.start(source, settings.pause(), this::isRunning);
+        }
+        connections = new Connections(source);
+        watcher = new Watcher(follower.database, follower.lists, connections, settings);
+        watcher.start();
+    }
+
+    private DataSource followedSource() {
         var source = beans.getBeanProvider(DataSource.class).getIfUnique();
         if (source == null) {
             throw new CannotFollowException(
@@ -56,11 +75,7 @@ final class FollowerLifeCycle implements SmartInitializingSingleton, SmartLifecy
                     "a JTA transaction commits without its connection",
                     "Use local transactions, or evict with @CacheEvict");
         }
-        var ofJpa = ofJpa();
-        follower.sessions = has("org.mybatis.spring.SqlSessionHolder") ? MyBatisSessions.of(beans, ofJpa) : ofJpa;
-        connections = new Connections(source);
-        watcher = new Watcher(follower.database, follower.lists, connections, settings);
-        watcher.start();
+        return source;
     }
 
     private Sessions ofJpa() {
@@ -103,6 +118,8 @@ final class FollowerLifeCycle implements SmartInitializingSingleton, SmartLifecy
 
     @Override
     public void destroy() {
+        sources.replicas.positions.close();
+        sources.lateCommits.close();
         if (watcher != null) {
             watcher.close();
         }

@@ -2,31 +2,24 @@ package io.concord.jdbc;
 
 import io.concord.cache.internal.sql.Words.Trait;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
-import net.ttddyy.dsproxy.ExecutionInfo;
-import net.ttddyy.dsproxy.QueryInfo;
-import net.ttddyy.dsproxy.listener.MethodExecutionContext;
-import net.ttddyy.dsproxy.listener.MethodExecutionListener;
-import net.ttddyy.dsproxy.listener.QueryExecutionListener;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Watches one borrowed connection. It gives the statements to the running load, and evicts the changed tables around each commit. A
  * rollback evicts them, too: a table may have no transactions.
  */
-final class ObservedConnection implements QueryExecutionListener, MethodExecutionListener {
+final class ObservedConnection {
     private static final System.Logger LOG = System.getLogger(ObservedConnection.class.getName());
     private static final Set<String> EVERYTHING = Set.of(Effect.EVERY_TABLE);
 
     private final Follower follower;
     private final Connection connection;
-    private final Set<String> logged;
+    private final ObservedDataSources sources;
     private final Follower.Uncommitted uncommitted = new Follower.Uncommitted();
 
     /** The {@link Effect#unlistedWrites} of the transaction. */
@@ -38,24 +31,30 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
     /** Whether the ends of its transactions or some of its writes are not seen. Its changes then count until it is closed. */
     private boolean isUnsure;
 
-    private @Nullable Runnable commitEnd;
+    private boolean isReadOnly;
 
-    /** @param logged the warnings that the connections have logged so far */
-    ObservedConnection(Follower follower, Connection connection, Set<String> logged) {
-        this.follower = follower;
-        this.connection = connection;
-        this.logged = logged;
+    /** Null until a statement needs it. */
+    private Replicas.@Nullable Role role;
+
+    /** A call of the driver. */
+    interface Call {
+        @Nullable Object run() throws Throwable;
     }
 
-    @Override
-    public void beforeQuery(ExecutionInfo execution, List<QueryInfo> queries) {
+    ObservedConnection(ObservedDataSources sources, Connection connection) {
+        this.follower = sources.follower;
+        this.connection = connection;
+        this.sources = sources;
+    }
+
+    @Nullable Object execute(List<String> statements, Call call) throws Throwable {
         if (beganNanos.isEmpty()) {
             beganNanos = OptionalLong.of(System.nanoTime());
         }
         boolean writes = false;
         boolean mayCommit = false;
-        for (var query : queries) {
-            var effect = follower.database.effectOf(query.getQuery());
+        for (var sql : statements) {
+            var effect = follower.database.effectOf(sql);
             isUnsure |= effect.has(Trait.BEGINS);
             mayCommit |= effect.has(Trait.MAY_COMMIT);
             writes |= !effect.writes().isEmpty() || !effect.unlistedWrites().isEmpty();
@@ -65,12 +64,30 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
                 explain(effect.unseenWrite());
             }
             var load = follower.recording();
+            if (load != null || !effect.reads().isEmpty()) {
+                noteReplica(sql, effect, load);
+            }
             if (load != null) {
                 record(load, effect);
             }
         }
-        if (mayCommit || (writes && isAutoCommit())) {
-            beginCommit();
+        return mayCommit || (writes && isAutoCommit()) ? commit(call, isAutoCommit()) : call.run();
+    }
+
+    private void noteReplica(String sql, Effect effect, @Nullable Recording load) {
+        try {
+            if (role == null && follower.database.isKnown()) {
+                role = sources.replicas.roleOf(connection, isReadOnly);
+            }
+            if (role != null) {
+                role.update(connection, sql, load != null, isUnsure);
+                role.noteRead(effect, load);
+            }
+        } catch (SQLException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The database does not tell whether it is a replica", e);
+            if (load != null) {
+                load.discard();
+            }
         }
     }
 
@@ -81,7 +98,7 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
             return;
         }
         try {
-            load.doubt(follower.database.obstacleOf(effect, connection));
+            load.doubt(follower.database.obstacleOf(effect, connection, role != null && role.isReplica()));
         } catch (SQLException e) {
             load.discard();
         }
@@ -115,119 +132,117 @@ final class ObservedConnection implements QueryExecutionListener, MethodExecutio
         }
     }
 
-    private void beginCommit() {
-        beginEviction(true);
+    /** Runs a change of an updatable result set, whose SQL only the driver knows. */
+    @Nullable Object changeRow(Call call) throws Throwable {
+        add(EVERYTHING);
+        explain("each change through an updatable result set");
+        return isAutoCommit() ? commit(call, true) : call.run();
     }
 
-    private void beginEviction(boolean announces) {
-        if (!uncommitted.tables.isEmpty() || !unlisted.isEmpty()) {
-            commitEnd = follower.lists.commit(uncommitted.tables, unlisted, announces);
-        }
-    }
-
-    @Override
-    public void afterQuery(ExecutionInfo execution, List<QueryInfo> queries) {
-        if (commitEnd != null) {
-            endCommit(isAutoCommit());
-        }
-    }
-
-    private void endCommit(boolean hasEnded) {
-        var end = commitEnd;
-        commitEnd = null;
-        if (end != null) {
-            end.run();
-        }
-        if (hasEnded && !isUnsure) {
-            uncommitted.tables = Set.of();
-            unlisted = Set.of();
-        }
-    }
-
-    @Override
-    public void beforeMethod(MethodExecutionContext call) {
-        if (call.getTarget() == connection && mayCommit(call)) {
-            beginCommit();
-        }
-    }
-
-    /** H2 commits when the isolation is set. */
-    private static boolean mayCommit(MethodExecutionContext call) {
-        return switch (call.getMethod().getName()) {
-            case "commit", "setTransactionIsolation" -> true;
-            case "setAutoCommit" -> (Boolean) call.getMethodArgs()[0];
-            default -> false;
+    /** Runs a method of the connection that can concern its transaction. */
+    @Nullable Object control(String method, @Nullable Object argument, Call call) throws Throwable {
+        return switch (method) {
+            case "commit" -> commit(call, true);
+            case "setAutoCommit" -> Boolean.TRUE.equals(argument) ? commit(call, true) : call.run();
+            // H2 commits when the isolation is set.
+            case "setTransactionIsolation" -> commit(call, false);
+            case "rollback" -> argument == null ? endWithoutCommit(call) : call.run();
+            case "close", "abort" -> {
+                if (isUnsure && !isOpen()) {
+                    sources.lateCommits.expect(uncommitted.tables, unlisted);
+                }
+                isUnsure = false;
+                yield endWithoutCommit(call);
+            }
+            case "setReadOnly" -> {
+                isReadOnly = Boolean.TRUE.equals(argument);
+                role = null;
+                yield call.run();
+            }
+            default -> call.run();
         };
     }
 
-    @Override
-    public void afterMethod(MethodExecutionContext call) {
-        if (call.getTarget() != connection) {
-            return;
+    /** @param ends whether the transaction is over if the call succeeds */
+    private @Nullable Object commit(Call call, boolean ends) throws Throwable {
+        // Another thread can abort the connection during the call.
+        var tables = uncommitted.tables;
+        var others = unlisted;
+        var endEviction = beginEviction(true);
+        Object result;
+        try {
+            result = call.run();
+        } catch (Throwable failure) {
+            endEviction.run();
+            if (!isOpen() || !LateCommits.isRefusal(failure)) {
+                sources.lateCommits.expect(tables, others);
+            }
+            if (isAutoCommit()) {
+                ended();
+            }
+            throw failure;
         }
-        var arguments = call.getMethodArgs() == null ? new Object[0] : call.getMethodArgs();
-        switch (call.getMethod().getName()) {
-            case "commit", "setAutoCommit" -> {
-                if (mayCommit(call)) {
-                    ended(call.getThrown() == null);
-                }
-            }
-            case "setTransactionIsolation" -> endCommit(false);
-            case "rollback" -> {
-                if (arguments.length == 0) {
-                    endedWithoutCommit();
-                }
-            }
-            case "close", "abort" -> {
-                isUnsure = false;
-                endedWithoutCommit();
-            }
-            case "unwrap" -> {
-                if (call.getThrown() == null) {
-                    escaped("each connection that the application unwraps");
-                }
-            }
-            case "createStatement" -> created(arguments, 1);
-            case "prepareStatement", "prepareCall" -> prepared(arguments);
-            default -> {}
+        endEviction.run();
+        if (ends) {
+            ended();
+        }
+        return result;
+    }
+
+    private boolean isOpen() {
+        try {
+            return !connection.isClosed();
+        } catch (SQLException broken) {
+            return false;
         }
     }
 
-    private void ended(boolean isCertain) {
-        beganNanos = isCertain && !isUnsure ? OptionalLong.empty() : beganNanos;
-        endCommit(isCertain);
+    private @Nullable Object endWithoutCommit(Call call) throws Throwable {
+        try {
+            return call.run();
+        } finally {
+            beginEviction(false).run();
+            ended();
+        }
     }
 
-    private void endedWithoutCommit() {
-        beginEviction(false);
-        ended(true);
+    private boolean hasChanges() {
+        return !uncommitted.tables.isEmpty() || !unlisted.isEmpty();
+    }
+
+    /** Returns the end of the eviction. */
+    private Runnable beginEviction(boolean announces) {
+        return hasChanges() ? follower.lists.commit(uncommitted.tables, unlisted, announces) : () -> {};
+    }
+
+    private void ended() {
+        if (!isUnsure) {
+            beganNanos = OptionalLong.empty();
+            uncommitted.tables = Set.of();
+            unlisted = Set.of();
+            if (role != null) {
+                role.endSnapshot();
+            }
+        }
     }
 
     /** A batch runs later, but its transaction expects to see it. */
-    private void prepared(Object[] arguments) {
-        created(arguments, 2);
-        if (arguments[0] instanceof String sql) {
-            var written = follower.database.effectOf(sql).writes();
-            if (!written.isEmpty() && !isAutoCommit()) {
-                add(written);
-            }
+    void prepare(String sql) {
+        var written = follower.database.effectOf(sql).writes();
+        if (!written.isEmpty() && !isAutoCommit()) {
+            add(written);
         }
     }
 
-    private void created(Object[] arguments, int concurrency) {
-        if (arguments.length > concurrency && Objects.equals(arguments[concurrency], ResultSet.CONCUR_UPDATABLE)) {
-            escaped("each connection with an updatable result set");
-        }
-    }
-
-    private void escaped(String cause) {
+    /** Notes that the application can now write without a statement that this class sees. */
+    void escape(String cause) {
         isUnsure = true;
         add(EVERYTHING);
         explain(cause);
     }
 
     private void explain(String cause) {
-        if (follower.database.isKnown() && logged.add(cause)) {
+        if (follower.database.isKnown() && sources.logged.add(cause)) {
             LOG.log(System.Logger.Level.WARNING, "All followed tables are evicted by " + cause);
         }
     }

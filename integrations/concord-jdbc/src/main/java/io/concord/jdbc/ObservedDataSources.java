@@ -3,12 +3,16 @@ package io.concord.jdbc;
 import java.lang.reflect.Modifier;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
-import net.ttddyy.dsproxy.ConnectionInfo;
-import net.ttddyy.dsproxy.proxy.ProxyConfig;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanClassLoaderAware;
@@ -29,8 +33,16 @@ final class ObservedDataSources implements BeanPostProcessor, BeanClassLoaderAwa
     /** Set while Concord borrows a connection for itself. It becomes true if that has passed a proxy. */
     private static final ThreadLocal<@Nullable Boolean> BYPASSED = new ThreadLocal<>();
 
+    /** These methods of HikariCP, DBCP2 and Druid recognize only the pool's own connections. */
+    private static final Set<String> REMOVALS = Set.of("evictConnection", "invalidateConnection", "discardConnection");
+
     final Follower follower;
-    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    final Replicas replicas;
+    final LateCommits lateCommits;
+
+    /** The warnings that the connections have logged so far. */
+    final Set<String> logged = ConcurrentHashMap.newKeySet();
+
     private @Nullable ClassLoader loader;
 
     /** Marks the proxies. */
@@ -38,6 +50,8 @@ final class ObservedDataSources implements BeanPostProcessor, BeanClassLoaderAwa
 
     ObservedDataSources(Follower follower) {
         this.follower = follower;
+        this.replicas = new Replicas(follower.database);
+        this.lateCommits = new LateCommits(follower.lists);
     }
 
     /** @throws CannotFollowException if the application's connections of this source are not observed */
@@ -73,12 +87,19 @@ final class ObservedDataSources implements BeanPostProcessor, BeanClassLoaderAwa
     }
 
     @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        Migrations.replaceSource(bean, this::observed);
+        return bean;
+    }
+
+    @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         return bean instanceof DataSource source ? observed(source) : bean;
     }
 
-    private DataSource observed(DataSource source) {
-        if (isObserved(source)) {
+    /** The wrapper of an observed source gets a proxy, too, because it can have further targets. */
+    DataSource observed(DataSource source) {
+        if (source instanceof Observed || (isObserved(source) && !keepsClass(source.getClass()))) {
             return source;
         }
         // Transaction managers commit on the target of this wrapper.
@@ -96,22 +117,44 @@ final class ObservedDataSources implements BeanPostProcessor, BeanClassLoaderAwa
                             + " Writes through the result of its unwrap count as outside changes");
         }
         proxy.addInterface(Observed.class);
-        proxy.addAdvice((MethodInterceptor) call -> {
-            var result = call.proceed();
-            return result instanceof Connection connection ? observed(connection) : result;
-        });
+        proxy.addAdvice((MethodInterceptor) this::intercept);
         return (DataSource) proxy.getProxy(loader);
     }
 
-    private static boolean isObserved(@Nullable DataSource source) {
+    private @Nullable Object intercept(MethodInvocation call) throws Throwable {
+        var name = call.getMethod().getName();
+        var arguments = call.getArguments();
+        if (REMOVALS.contains(name) && arguments.length > 0 && arguments[0] instanceof Connection connection) {
+            arguments[0] = JdbcProxy.targetOf(connection);
+        }
+        var result = call.proceed();
+        if (result instanceof Map<?, ?> targets && name.equals("getResolvedDataSources")) {
+            var all = new LinkedHashMap<Object, DataSource>();
+            targets.forEach((key, target) -> all.put(key, observedTarget((DataSource) target)));
+            return Collections.unmodifiableMap(all);
+        }
+        if (result instanceof DataSource target && name.equals("getResolvedDefaultDataSource")) {
+            return observedTarget(target);
+        }
+        return result instanceof Connection connection ? observed(connection) : result;
+    }
+
+    /** The application may cast the target of a router. */
+    private DataSource observedTarget(DataSource target) {
+        return keepsClass(target.getClass()) ? observed(target) : target;
+    }
+
+    static boolean isObserved(@Nullable DataSource source) {
         return source instanceof Observed
                 || (source instanceof DelegatingDataSource wrapper && isObserved(wrapper.getTargetDataSource()));
     }
 
     /** The proxy of a connection does not have the pool's own class, which Druid declares. */
-    private static boolean keepsClass(Class<?> type) {
+    private boolean keepsClass(Class<?> type) {
         var borrow = ClassUtils.getMethod(type, "getConnection");
-        return Modifier.isPublic(type.getModifiers())
+        boolean isAccessible = Modifier.isPublic(type.getModifiers()) || Objects.equals(type.getClassLoader(), loader);
+        return isAccessible
+                && Stream.of(type.getDeclaredConstructors()).anyMatch(each -> !Modifier.isPrivate(each.getModifiers()))
                 && !Modifier.isFinal(type.getModifiers() | borrow.getModifiers())
                 && borrow.getReturnType() == Connection.class;
     }
@@ -121,11 +164,8 @@ final class ObservedDataSources implements BeanPostProcessor, BeanClassLoaderAwa
             BYPASSED.set(true);
             return connection;
         }
-        var observer = new ObservedConnection(follower, connection, logged);
-        var config = ProxyConfig.Builder.create()
-                .queryListener(observer)
-                .methodListener(observer)
-                .build();
-        return config.getJdbcProxyFactory().createConnection(connection, new ConnectionInfo(), config);
+        return JdbcProxy.isProxy(connection)
+                ? connection
+                : JdbcProxy.of(connection, new ObservedConnection(this, connection));
     }
 }

@@ -24,6 +24,7 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -31,13 +32,18 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** One instance of an application whose caches follow the database. */
 record Instance(ConfigurableApplicationContext context) implements AutoCloseable {
     @EnableCaching
+    @Profile("!worker")
+    static class Caching {}
+
     // Spring Boot 3 would set these libraries up for all tests.
     @EnableAutoConfiguration(
             excludeName = {
+                "org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration",
+                "org.springframework.boot.autoconfigure.liquibase.LiquibaseAutoConfiguration",
                 "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration",
                 "org.springframework.boot.autoconfigure.jooq.JooqAutoConfiguration"
             })
-    @Import(Methods.class)
+    @Import({Caching.class, Methods.class})
     static class Application {}
 
     /** Each method runs the load that it is given. */

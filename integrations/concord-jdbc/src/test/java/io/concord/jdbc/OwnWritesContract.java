@@ -1,13 +1,17 @@
 package io.concord.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jdbc.Instance.Style;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -104,7 +108,7 @@ abstract class OwnWritesContract {
         void with(Connection connection) throws SQLException;
     }
 
-    private void onConnection(Work work) {
+    void onConnection(Work work) {
         try (var connection = writer.bean(DataSource.class).getConnection()) {
             work.with(connection);
         } catch (SQLException e) {
@@ -161,19 +165,61 @@ abstract class OwnWritesContract {
     }
 
     @Test
-    void writes_that_bypass_the_statements_are_seen_when_the_connection_is_closed() {
-        assertSeen(PRICE, () -> onConnection(connection -> execute(connection.unwrap(Connection.class), RAISE)));
-        assertSeen(
-                PRICE,
-                () -> onConnection(connection -> {
-                    try (var statement = connection.createStatement(
-                                    ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE);
-                            var row = statement.executeQuery("select id, price from product where id = 1")) {
-                        row.next();
-                        row.updateInt(2, row.getInt(2) + 1);
-                        row.updateRow();
-                    }
-                }));
+    void a_write_is_seen_at_once_on_each_path_to_the_connection() {
+        onConnection(connection -> {
+            try (var statement = connection.createStatement();
+                    var row = statement.executeQuery(PRICE)) {
+                assertThat(row.getStatement()).isSameAs(statement);
+                for (var path : List.of(
+                        row.getStatement().getConnection(),
+                        row.unwrap(ResultSet.class).getStatement().getConnection(),
+                        statement.unwrap(Statement.class).getConnection(),
+                        connection.getMetaData().getConnection(),
+                        connection.unwrap(Connection.class))) {
+                    assertSeen(PRICE, () -> new JdbcTemplate(new SingleConnectionDataSource(path, true)).update(RAISE));
+                }
+            }
+        });
+    }
+
+    @Test
+    void a_change_through_a_result_set_is_seen_at_once() {
+        onConnection(connection -> {
+            try (var statement = connection.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE);
+                    var row = statement.executeQuery("select id, price from product where id = 1")) {
+                reader.fill(PRICE);
+                row.next();
+                row.updateInt(2, row.getInt(2) + 1);
+                row.updateRow();
+                assertThat(reader.ask(PRICE)).isEqualTo(truth(PRICE));
+            }
+        });
+    }
+
+    @Test
+    void the_class_of_the_driver_evicts_only_if_it_writes() throws SQLException {
+        try (var plain = DriverManager.getConnection(database.url())) {
+            writer.fill(PRICE);
+            reader.fill(PRICE);
+
+            onConnection(connection -> execute(plain.getClass().cast(connection.unwrap(Connection.class)), PRICE));
+
+            assertThat(reader.hits(PRICE)).isTrue();
+            assertSeen(PRICE, () -> onConnection(connection -> execute(connection.unwrap(plain.getClass()), RAISE)));
+        }
+    }
+
+    @Test
+    void the_pool_closes_a_connection_that_the_application_evicts() throws SQLException {
+        var pool = writer.bean(HikariDataSource.class);
+        var connection = pool.getConnection();
+        var physical = connection.unwrap(Connection.class);
+        reader.fill(PRICE);
+
+        pool.evictConnection(connection);
+
+        await().until(physical::isClosed);
+        assertThat(reader.hits(PRICE)).isTrue();
     }
 
     @Test

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.jdbc.Instance.Style;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
+import org.postgresql.core.BaseConnection;
 
 @Tag("long")
 class OwnWritesOnServersTest {
@@ -31,6 +36,41 @@ class OwnWritesOnServersTest {
                     "create table imports (id int, price int default raised())",
                     "create table special () inherits (product)",
                     "create sequence invoice_number");
+        }
+
+        @Test
+        void an_array_of_the_driver_evicts_nothing() {
+            reader.fill(PRICE);
+
+            onConnection(connection -> {
+                try (var query = connection.prepareStatement("select 1 from product where id = any(?)")) {
+                    query.setArray(1, connection.unwrap(PGConnection.class).createArrayOf("int4", new int[] {1}));
+                    assertThat(query.executeQuery().next()).isTrue();
+                    assertThat(connection.unwrap(PGConnection.class).getParameterStatus("client_encoding"))
+                            .isEqualTo("UTF8");
+                }
+            });
+
+            assertThat(reader.hits(PRICE)).isTrue();
+        }
+
+        @Test
+        void a_copy_through_the_driver_is_seen() {
+            var count = "select count(*) from brand";
+            assertSeen(
+                    count,
+                    () -> onConnection(connection ->
+                            copy(connection.unwrap(PGConnection.class).getCopyAPI(), "71")));
+            assertSeen(
+                    count,
+                    () -> onConnection(
+                            connection -> copy(new CopyManager(connection.unwrap(BaseConnection.class)), "72")));
+        }
+
+        private static void copy(CopyManager driver, String id) throws SQLException {
+            var copy = driver.copyIn("copy brand (id) from stdin");
+            copy.writeToCopy(id.getBytes(StandardCharsets.UTF_8), 0, id.length());
+            copy.endCopy();
         }
 
         @Test

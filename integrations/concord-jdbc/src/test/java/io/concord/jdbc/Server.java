@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.FileSystemUtils;
@@ -28,6 +29,11 @@ final class Server implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     Server(Dialect dialect) throws Exception {
+        this(dialect, null);
+    }
+
+    /** @param primary the server of PostgreSQL that this one copies */
+    private Server(Dialect dialect, @Nullable Server primary) throws Exception {
         this.dialect = dialect;
         try (var free = new ServerSocket(0)) {
             this.port = free.getLocalPort();
@@ -37,6 +43,32 @@ final class Server implements AutoCloseable {
                     directory,
                     directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
         }
+        if (primary == null) {
+            create();
+        } else {
+            complete(
+                    "pg_basebackup",
+                    "--pgdata=data",
+                    "--host=127.0.0.1",
+                    "--port=" + primary.port,
+                    "--username=root",
+                    "--write-recovery-conf",
+                    "--checkpoint=fast",
+                    "--no-sync");
+            start();
+        }
+    }
+
+    /** Starts a streaming replica of this server of PostgreSQL. */
+    Server replica() throws Exception {
+        return new Server(dialect, this);
+    }
+
+    int port() {
+        return port;
+    }
+
+    private void create() throws Exception {
         switch (dialect) {
             case POSTGRESQL -> complete("initdb", "--username=root", "--auth=trust", "--no-sync");
             case MARIADB ->

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
@@ -46,6 +47,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.TransactionTemplate;
 
 @ExtendWith(OutputCaptureExtension.class)
 class SetupTest {
@@ -321,8 +323,48 @@ class SetupTest {
         assertThat(log).contains("names [brandt], but the database has no such table");
     }
 
+    record LastWrite(JdbcTemplate sql) implements DisposableBean {
+        @Override
+        public void destroy() {
+            sql.update(RAISE);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"spring.profiles.active=worker", "spring.cache.type=none", "spring.cache.type=simple"})
+    void an_instance_without_caches_of_concord_evicts_from_its_start_to_its_end(String setting) {
+        var reader = start();
+        reader.fill(PRICE);
+
+        var worker = start(List.of(Migration.class, LastWrite.class), setting);
+        assertThat(reader.ask(PRICE)).isEqualTo("[11]");
+        reader.fill(PRICE);
+        worker.inTransaction(status -> worker.sql().update(RAISE));
+        assertThat(reader.ask(PRICE)).isEqualTo("[12]");
+        reader.fill(PRICE);
+        worker.close();
+        assertThat(reader.ask(PRICE)).isEqualTo("[13]");
+    }
+
     @Test
-    void an_application_without_caches_has_its_plain_pool() {
-        assertThat(start("spring.cache.type=none").bean(DataSource.class)).isExactlyInstanceOf(HikariDataSource.class);
+    void an_application_without_tables_has_its_plain_pool() {
+        assertThat(start("spring.cache.type=none", "concord.database.tables=").bean(DataSource.class))
+                .isExactlyInstanceOf(HikariDataSource.class);
+    }
+
+    @Test
+    void a_pool_for_read_only_transactions_needs_no_bean() {
+        var shop = start(List.of(TwoDatabases.class, Lazily.class));
+        shop.bean(LazyConnectionDataSourceProxy.class)
+                .setReadOnlyDataSource(new DriverManagerDataSource(database.url()));
+        var readOnly = shop.bean(TransactionTemplate.class);
+        readOnly.setReadOnly(true);
+        Supplier<Object> label = () -> shop.loadOf("select id from brand").get() + " "
+                + readOnly.execute(status -> shop.loadOf(PRICE).get());
+        shop.fill(Style.PLAIN, "label", label);
+
+        shop.sql().update(RAISE);
+
+        assertThat(shop.call(Style.PLAIN, "label", label)).isEqualTo("[] [11]");
     }
 }
