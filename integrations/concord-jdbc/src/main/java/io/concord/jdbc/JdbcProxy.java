@@ -94,6 +94,9 @@ final class JdbcProxy implements ProxyClasses.Handler {
 
     @Override
     public @Nullable Object invoke(Object self, Method method, Object[] arguments) throws Throwable {
+        if (onlyReadsRow(method)) {
+            return call(method, arguments);
+        }
         if (hasDriverMethods && !isSeen(method)) {
             observer.escape("each connection on which the application calls the driver's " + method.getName());
         }
@@ -101,6 +104,15 @@ final class JdbcProxy implements ProxyClasses.Handler {
         return !method.getReturnType().isPrimitive() && result instanceof Wrapper
                 ? observed(result, method, arguments)
                 : result;
+    }
+
+    /** Most calls are of this kind, so they skip the other checks. */
+    private static boolean onlyReadsRow(Method method) {
+        var type = method.getReturnType();
+        return method.getDeclaringClass() == ResultSet.class
+                && type != void.class
+                && type != Object.class
+                && type != Statement.class;
     }
 
     private static boolean isSeen(Method method) {

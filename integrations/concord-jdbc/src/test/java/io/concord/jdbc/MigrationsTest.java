@@ -24,7 +24,7 @@ class MigrationsTest {
         @Bean(initMethod = "migrate")
         Flyway flyway(@Value("${spring.datasource.url}") String url) {
             return Flyway.configure()
-                    .dataSource(url, "sa", "")
+                    .dataSource(url, "owner", "secret")
                     .locations("migrations")
                     .baselineOnMigrate(true)
                     .load();
@@ -36,7 +36,7 @@ class MigrationsTest {
         SpringLiquibase liquibase(@Value("${spring.datasource.url}") String url) {
             var liquibase = new SpringLiquibase();
             liquibase.setAnalyticsEnabled(false);
-            liquibase.setDataSource(new DriverManagerDataSource(url));
+            liquibase.setDataSource(new DriverManagerDataSource(url, "owner", "secret"));
             liquibase.setChangeLog(SCRIPT);
             return liquibase;
         }
@@ -50,14 +50,20 @@ class MigrationsTest {
 
     @Test
     void a_script_of_spring_boot_is_seen() throws Exception {
-        assertSeen(List.of(), "spring.sql.init.username=sa", "spring.sql.init.data-locations=" + SCRIPT);
+        assertSeen(
+                List.of(),
+                "spring.sql.init.username=owner",
+                "spring.sql.init.password=secret",
+                "spring.sql.init.mode=always",
+                "spring.sql.init.data-locations=" + SCRIPT);
     }
 
     private static void assertSeen(List<Class<?>> beans, String... more) throws Exception {
         try (var database = new Server(Dialect.H2);
                 var store = EmbeddedConcord.start()) {
             database.run(List.of("create table product (price int)", "insert into product values (10)"));
-            var settings = Instance.settings(store, database.url(), "product");
+            database.asAdmin("create user owner password 'secret' admin");
+            var settings = Instance.settings(store, database.url().replace(";USER=sa", ""), "product");
             try (var reader = Instance.start(settings, List.of())) {
                 reader.fill(PRICE);
 
