@@ -32,7 +32,6 @@ final class Follower implements DatabaseFollower {
 
     @Override
     public Load beginLoad(OptionalLong oldestData) {
-        sessions.begin();
         var load = new Recording(this, recording.get(), oldestData);
         recording.set(load);
         return load;

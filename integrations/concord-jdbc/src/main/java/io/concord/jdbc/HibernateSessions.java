@@ -1,8 +1,8 @@
 package io.concord.jdbc;
 
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.Tuple;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,36 +11,36 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.hibernate.Hibernate;
-import org.hibernate.HibernateException;
-import org.hibernate.engine.spi.EntityEntry;
-import org.hibernate.engine.spi.EntityHolder;
+import org.hibernate.bytecode.enhance.spi.interceptor.BytecodeLazyAttributeInterceptor;
+import org.hibernate.collection.spi.AbstractPersistentCollection;
+import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
-import org.hibernate.engine.spi.Status;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.LoadEventListener;
-import org.hibernate.metamodel.MappingMetamodel;
-import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.proxy.HibernateProxy;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Looks into Hibernate's sessions of the current thread. A load depends on all followed tables in them. Another table in them counts
+ * Looks into Hibernate's sessions of the current thread. A load depends on all followed tables that they have at its start. Another table in them counts
  * only if the mapping leads there from an entity that the load has used. Loaded only if Hibernate and spring-orm are present.
  */
 final class HibernateSessions implements Sessions {
     private final Database database;
     private final EntityGraph graph = new EntityGraph();
 
-    /** For each entity and collection, a query that reads its tables. */
-    private final Map<Object, String> queries = new HashMap<>();
+    private final MappedSql mapping = new MappedSql();
 
-    /** For each entity, a query that reads all tables that its change can write: also those of its collections. */
-    private final Map<EntityPersister, String> writtenQueries = new HashMap<>();
+    /** Any garbage collection may drop an entry, so this map keeps no session and no entity alive. */
+    private final Map<PersistenceContext, SessionEntities> entities =
+            new ConcurrentReferenceHashMap<>(16, ConcurrentReferenceHashMap.ReferenceType.WEAK);
 
     private boolean loadsWithoutSession;
 
@@ -66,7 +66,7 @@ final class HibernateSessions implements Sessions {
         }
         loadsWithoutSession |= factory.getSessionFactoryOptions().isInitializeLazyStateOutsideTransactionsEnabled();
         graph.add(((EntityManagerFactory) factory).getMetamodel());
-        addQueries(factory.getMappingMetamodel());
+        mapping.add(factory);
         LoadEventListener listener = (event, type) -> {
             var load = follower.recording();
             if (load != null && event.getEntityClassName() != null) {
@@ -79,24 +79,8 @@ final class HibernateSessions implements Sessions {
                 .appendListener(listener);
     }
 
-    private void addQueries(MappingMetamodel model) {
-        var ofCollections = new HashMap<String, String>();
-        model.forEachCollectionDescriptor(collection -> {
-            var tables = String.join(", ", collection.getCollectionSpaces());
-            queries.put(collection, "select 1 from " + tables);
-            ofCollections.merge(
-                    collection.getOwnerEntityPersister().getRootEntityName(), ", " + tables, String::concat);
-        });
-        model.forEachEntityDescriptor(entity -> {
-            var query = "select 1 from " + String.join(", ", (String[]) entity.getQuerySpaces());
-            queries.put(entity, query);
-            writtenQueries.put(entity, query + ofCollections.getOrDefault(entity.getRootEntityName(), ""));
-        });
-    }
-
-    /** The session factory of a parent context is unknown. */
-    private Effect effectOf(Map<?, String> known, Object persister) {
-        return database.catalog().effectOf(known.getOrDefault(persister, "call unknown"));
+    private boolean reads(String query, Set<String> tables) {
+        return !Collections.disjoint(database.catalog().effectOf(query).reads(), tables);
     }
 
     private static List<SessionImplementor> open() {
@@ -111,76 +95,13 @@ final class HibernateSessions implements Sessions {
         return sessions;
     }
 
-    /** Returns the entities and loaded collections in a session by their persisters, each with the name of its entity. */
-    private static Map<Object, String> contents(SessionImplementor session) {
-        var context = session.getPersistenceContextInternal();
-        var found = new HashMap<Object, String>();
-        entities(session).stream()
-                .filter(holder -> holder.getEntity() != null)
-                .forEach(holder ->
-                        found.put(holder.getDescriptor(), holder.getDescriptor().getEntityName()));
-        context.forEachCollectionEntry(
-                (collection, entry) -> {
-                    var persister = entry.getLoadedPersister();
-                    if (persister != null && collection.wasInitialized()) {
-                        found.put(persister, persister.getOwnerEntityPersister().getEntityName());
-                    }
-                },
-                false);
-        return found;
+    private SessionEntities entitiesOf(SessionImplementor session) {
+        return entities.computeIfAbsent(session.getPersistenceContextInternal(), SessionEntities::new);
     }
 
-    private static Collection<EntityHolder> entities(SessionImplementor session) {
-        var holders = session.getPersistenceContextInternal().getEntityHoldersByKey();
-        return holders == null ? List.of() : holders.values();
-    }
-
-    /** Returns the name of a changed entity or collection that concerns these tables; empty if there is none. Each hit can ask. */
+    /** Returns the name of a changed entity that concerns these tables; empty if there is none. Each hit can ask. */
     private String dirty(SessionImplementor session, Set<String> tables) {
-        var context = session.getPersistenceContextInternal();
-        EntityPersister unconcerned = null;
-        for (var holder : entities(session)) {
-            var persister = holder.getDescriptor();
-            var entity = holder.getEntity();
-            if (entity == null || persister == unconcerned) {
-                continue;
-            }
-            if (Collections.disjoint(effectOf(writtenQueries, persister).reads(), tables)) {
-                unconcerned = persister;
-            } else if (isDirty(entity, context.getEntry(entity), session)) {
-                return persister.getEntityName();
-            }
-        }
-        var roles = new ArrayList<String>(0);
-        context.forEachCollectionEntry(
-                (collection, entry) -> {
-                    var persister = collection.isDirty() ? entry.getLoadedPersister() : null;
-                    if (persister != null
-                            && !Collections.disjoint(
-                                    effectOf(queries, persister).reads(), tables)) {
-                        roles.add(persister.getRole());
-                    }
-                },
-                false);
-        return roles.isEmpty() ? "" : roles.get(0);
-    }
-
-    /** The session's own test would cascade, and call the application's listeners. */
-    private static boolean isDirty(Object entity, @Nullable EntityEntry entry, SessionImplementor session) {
-        if (entry == null) {
-            return false;
-        }
-        if (entry.getStatus() != Status.MANAGED || entry.getLoadedState() == null) {
-            return entry.getStatus() == Status.DELETED;
-        }
-        var persister = entry.getPersister();
-        try {
-            return !entry.isExistsInDatabase()
-                    || persister.findDirty(persister.getValues(entity), entry.getLoadedState(), entity, session)
-                            != null;
-        } catch (HibernateException refersToANewEntity) {
-            return true;
-        }
+        return new Unflushed(session, mapping, query -> reads(query, tables)).find(entitiesOf(session));
     }
 
     private static boolean isWriting() {
@@ -195,10 +116,31 @@ final class HibernateSessions implements Sessions {
     }
 
     @Override
-    public BooleanSupplier end(Recording load, @Nullable Object result) {
-        var sessions = open();
-        sessions.forEach(session -> addContents(session, load));
-        for (var session : sessions) {
+    public Consumer<Recording> begin() {
+        // The persisters of the entities and of the loaded collections, each with the name of its entity.
+        var contents = new HashMap<Object, String>();
+        for (var session : open()) {
+            entitiesOf(session).types().forEach(type -> contents.put(type, type.getEntityName()));
+            session.getPersistenceContextInternal()
+                    .forEachCollectionEntry(
+                            (collection, entry) -> {
+                                var persister = entry.getLoadedPersister();
+                                if (persister != null && collection.wasInitialized()) {
+                                    contents.put(
+                                            persister,
+                                            persister.getOwnerEntityPersister().getEntityName());
+                                }
+                            },
+                            false);
+        }
+        return load -> {
+            addContents(contents, load);
+            refuseIfDirty(load);
+        };
+    }
+
+    private void refuseIfDirty(Recording load) {
+        for (var session : open()) {
             var dirty = dirty(session, load.tables);
             if (!dirty.isEmpty() && isWriting()) {
                 load.discard();
@@ -208,17 +150,13 @@ final class HibernateSessions implements Sessions {
                                 + " differs from the database in Hibernate's session. If no code has changed it, an attribute lacks equals");
             }
         }
-        var lazy = sessions.isEmpty() && !loadsWithoutSession
-                ? List.of()
-                : LazyParts.of(result, load, part -> !Hibernate.isInitialized(part), Hibernate::unproxy);
-        return lazy.isEmpty() ? NEVER : () -> lazy.stream().anyMatch(Hibernate::isInitialized);
     }
 
-    private void addContents(SessionImplementor session, Recording load) {
+    private void addContents(Map<Object, String> contents, Recording load) {
         var followed = new HashSet<String>();
         var reached = SingletonSupplier.of(() -> graph.reachedFrom(usedEntities(load)));
-        contents(session).forEach((persister, entity) -> {
-            var effect = effectOf(queries, persister);
+        contents.forEach((persister, entity) -> {
+            var effect = database.catalog().effectOf(mapping.of(persister).loaded());
             followed.addAll(effect.reads());
             if (!effect.obstacle().isEmpty() && reached.obtain().contains(entity)) {
                 load.doubt("it may have taken " + entity + " from Hibernate's session, and so " + effect.obstacle());
@@ -229,10 +167,41 @@ final class HibernateSessions implements Sessions {
 
     private Set<String> usedEntities(Recording load) {
         var used = new HashSet<>(load.entities);
-        writtenQueries.keySet().stream()
-                .filter(entity ->
-                        !Collections.disjoint(effectOf(queries, entity).reads(), load.tables))
+        mapping.entities()
+                .filter(entity -> reads(mapping.of(entity).own(), load.tables))
                 .forEach(entity -> used.add(entity.getEntityName()));
         return used;
+    }
+
+    @Override
+    public @Nullable Object contentOf(Object part, Consumer<BooleanSupplier> tests) {
+        if (!Hibernate.isInitialized(part)) {
+            if (canLoad(part)) {
+                tests.accept(() -> Hibernate.isInitialized(part));
+            }
+            return null;
+        }
+        // An enhanced entity has this interceptor in a field.
+        if (part instanceof BytecodeLazyAttributeInterceptor attributes
+                && attributes.hasAnyUninitializedAttributes()
+                && canLoad(part)) {
+            int loaded = attributes.getInitializedLazyAttributeNames().size();
+            tests.accept(() -> attributes.getInitializedLazyAttributeNames().size() != loaded);
+        }
+        return part instanceof Tuple tuple ? tuple.toArray() : Hibernate.unproxy(part);
+    }
+
+    /** A part without a session needs no test at each hit. */
+    private boolean canLoad(Object part) {
+        if (loadsWithoutSession) {
+            return true;
+        }
+        if (part instanceof HibernateProxy proxy) {
+            return proxy.getHibernateLazyInitializer().getSession() != null;
+        }
+        if (part instanceof AbstractPersistentCollection<?> collection) {
+            return collection.getSession() != null;
+        }
+        return !(part instanceof BytecodeLazyAttributeInterceptor attributes) || attributes.getLinkedSession() != null;
     }
 }

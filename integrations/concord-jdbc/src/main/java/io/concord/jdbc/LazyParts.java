@@ -1,92 +1,116 @@
 package io.concord.jdbc;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
+import java.lang.ref.Reference;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AdvisedSupport;
 import org.springframework.util.ReflectionUtils;
 
-/** Finds the associations in a result that are not loaded yet. A caller can load them into the cached object. */
+/**
+ * One search of a result for the parts that can read more data after the load. Such data would stay in the cached object, and its tables
+ * would be unknown. A part is watched if its library can tell that it has read more. Any other such part keeps the result from being cached.
+ */
 final class LazyParts {
-    private static final int OBJECTS_MAX = 200_000;
-    private static final Pattern OPAQUE = Pattern.compile("(java|javax|jdk|sun|org[.]hibernate)[.].*");
+    private static final int OBJECTS_MAX = 1_000_000;
 
-    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-            return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                    .filter(each -> !OPAQUE.matcher(each.getName()).matches())
-                    .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-                    .filter(field -> !Modifier.isStatic(field.getModifiers())
-                            && !field.getType().isPrimitive())
-                    .filter(Field::trySetAccessible)
-                    .toList();
-        }
-    };
+    private final Recording load;
+    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Deque<Object> due = new ArrayDeque<>();
 
-    private LazyParts() {}
+    private LazyParts(Recording load) {
+        this.load = load;
+    }
 
-    /** @param content returns the object behind a loaded proxy, and any other object itself */
-    static List<Object> of(
-            @Nullable Object result, Recording load, Predicate<Object> isLazy, UnaryOperator<Object> content) {
-        var lazy = new ArrayList<Object>();
-        var seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        var due = new ArrayDeque<Object>(result == null ? List.of() : List.of(result));
+    /** Returns a test of whether the result has gained data since this call. */
+    static BooleanSupplier watch(@Nullable Object result, Recording load, Sessions sessions) {
+        var tests = new ArrayList<BooleanSupplier>();
         try {
-            while (!due.isEmpty() && seen.size() < OBJECTS_MAX) {
-                var object = due.pop();
-                if (isLazy.test(object)) {
-                    lazy.add(object);
-                } else {
-                    partsOf(content.apply(object))
-                            .filter(Objects::nonNull)
-                            .filter(seen::add)
-                            .forEach(due::add);
-                }
-            }
-        } catch (RuntimeException e) {
+            new LazyParts(load).search(result, sessions, tests::add);
+        } catch (RuntimeException | LinkageError e) {
             load.doubt("its result cannot be searched for lazy associations: "
                     + e.getClass().getName());
         }
-        if (!due.isEmpty()) {
-            load.doubt("its result has too many objects to search them for lazy associations");
-        }
-        return lazy;
+        return tests.isEmpty() ? () -> false : () -> tests.stream().anyMatch(BooleanSupplier::getAsBoolean);
     }
 
-    private static Stream<?> partsOf(Object object) {
-        if (object instanceof Object[] array) {
-            return Arrays.stream(array);
+    private void search(@Nullable Object result, Sessions sessions, Consumer<BooleanSupplier> tests) {
+        add(result);
+        while (!due.isEmpty() && !load.isRefused()) {
+            var part = due.pop();
+            var content = sessions.contentOf(part, tests);
+            if (content == part) {
+                addPartsOf(part);
+            } else {
+                add(content);
+            }
+            if (seen.size() > OBJECTS_MAX) {
+                load.doubt("its result has too many objects to search them for lazy associations");
+            }
         }
-        if (object instanceof Collection<?> collection) {
-            return collection.stream();
+    }
+
+    private void add(@Nullable Object part) {
+        if (part != null && !PartType.of(part.getClass()).isPlain() && seen.add(part)) {
+            due.add(part);
         }
-        if (object instanceof Map<?, ?> map) {
-            return Stream.concat(map.keySet().stream(), map.values().stream());
+    }
+
+    private void addPartsOf(Object object) {
+        var type = PartType.of(object.getClass());
+        if (!type.obstacle().isEmpty()) {
+            load.doubt(type.obstacle());
+        } else if (object instanceof AdvisedSupport proxy) {
+            // A projection of Spring Data has its data in the target. Its interceptors lead to all beans.
+            add(proxy.getTargetSource());
+        } else {
+            type.fields().forEach(field -> add(ReflectionUtils.getField(field, object)));
+            if (type.hasHiddenState()) {
+                addHiddenPartsOf(object);
+            }
         }
-        if (object instanceof Map.Entry<?, ?> entry) {
-            return Stream.of(entry.getKey(), entry.getValue());
+    }
+
+    private void addHiddenPartsOf(Object object) {
+        if (object instanceof Proxy) {
+            add(Proxy.getInvocationHandler(object));
+        } else if (object instanceof Object[] array) {
+            Arrays.asList(array).forEach(this::add);
+        } else if (object instanceof Collection<?> collection) {
+            collection.forEach(this::add);
+        } else if (object instanceof Map<?, ?> map) {
+            map.forEach(this::addBoth);
+        } else if (object instanceof Map.Entry<?, ?> entry) {
+            addBoth(entry.getKey(), entry.getValue());
+        } else if (object instanceof Optional<?> optional) {
+            optional.ifPresent(this::add);
+        } else if (object instanceof AtomicReference<?> reference) {
+            add(reference.get());
+        } else if (object instanceof Reference<?> reference) {
+            add(reference.get());
+        } else if (object instanceof Future<?> future && !future.isDone()) {
+            load.doubt("its result has an incomplete future, whose SQL is not seen");
+        } else if (object instanceof CompletableFuture<?> future && !future.isCompletedExceptionally()) {
+            add(future.join());
         }
-        if (object instanceof AtomicReference<?> reference) {
-            return Stream.ofNullable(reference.get());
-        }
-        if (object instanceof Optional<?> optional) {
-            return optional.stream();
-        }
-        return FIELDS.get(object.getClass()).stream().map(field -> ReflectionUtils.getField(field, object));
+    }
+
+    private void addBoth(@Nullable Object key, @Nullable Object value) {
+        add(key);
+        add(value);
     }
 }

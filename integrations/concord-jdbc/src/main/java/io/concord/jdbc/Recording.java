@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A running load, with the tables that it has read so far. Only its thread uses it. */
@@ -16,6 +18,7 @@ final class Recording implements DatabaseFollower.Load {
 
     private final Follower follower;
     private final @Nullable Recording outer;
+    private final Consumer<Recording> sessionsEnd;
     private long sinceNanos = System.nanoTime();
     private long stamp;
     private String obstacle = "";
@@ -25,6 +28,7 @@ final class Recording implements DatabaseFollower.Load {
     Recording(Follower follower, @Nullable Recording outer, OptionalLong oldestData) {
         this.follower = follower;
         this.outer = outer;
+        this.sessionsEnd = follower.sessions.begin();
         this.isUntimely = !follower.database.isKnown();
         this.stamp = isUntimely ? 0 : follower.database.changes().stamp();
         oldestData.ifPresent(this::age);
@@ -48,6 +52,10 @@ final class Recording implements DatabaseFollower.Load {
         isUntimely = true;
     }
 
+    boolean isRefused() {
+        return isUntimely || !obstacle.isEmpty();
+    }
+
     /** Adds a statement, or the tables of another cached result. */
     void read(Collection<String> read) {
         hasSource = true;
@@ -56,8 +64,14 @@ final class Recording implements DatabaseFollower.Load {
 
     @Override
     public DatabaseFollower.Basis end(@Nullable Object result) {
-        follower.resume(outer);
-        var lazyParts = follower.sessions.end(this, result);
+        BooleanSupplier lazyParts;
+        try {
+            // The search loads a lazy collection behind a view of the JDK, so its SQL still belongs to this load.
+            lazyParts = LazyParts.watch(result, this, follower.sessions);
+        } finally {
+            follower.resume(outer);
+        }
+        sessionsEnd.accept(this);
         if (!hasSource) {
             doubt("it runs no SQL on its own thread");
         }
@@ -69,7 +83,7 @@ final class Recording implements DatabaseFollower.Load {
         if (outer != null) {
             passTo(outer);
         }
-        if (isUntimely || !obstacle.isEmpty()) {
+        if (isRefused()) {
             return new Sources.None(
                     new DatabaseFollower.Refusal(true, "", follower.database.isKnown() ? obstacle : ""));
         }
