@@ -46,12 +46,17 @@ final class Catalog {
     private final Map<String, Set<String>> families = new HashMap<>();
 
     private final Set<String> listed;
+    private final Set<Name> listedWithSchemas;
     private final Map<String, Effect> effects = new ConcurrentHashMap<>();
 
     Catalog(Dialect dialect, Set<Fact> facts, Collection<String> listed) {
         this.dialect = dialect;
         this.lexer = dialect.lexer(facts.stream().noneMatch(fact -> fact.kind() == Kind.NO_BACKSLASH_ESCAPES));
         this.listed = listed.stream().map(lexer::simpleName).collect(Collectors.toSet());
+        this.listedWithSchemas = listed.stream()
+                .map(one -> new Name(
+                        lexer.simpleName(one.substring(0, Math.max(0, one.lastIndexOf('.')))), lexer.simpleName(one)))
+                .collect(Collectors.toSet());
         facts.forEach(this::add);
         // The version of another table says nothing about results.
         this.facts = facts.stream()
@@ -101,6 +106,13 @@ final class Catalog {
 
     boolean isFollowed(String table) {
         return !Collections.disjoint(listed, family(table));
+    }
+
+    /** Returns whether the list names this very table, or a member of its tree of partitions. */
+    boolean isFollowed(Fact table) {
+        return listedWithSchemas.stream()
+                .filter(one -> one.qualifier().isEmpty() || one.qualifier().equals(lexer.name(table.schema())))
+                .anyMatch(one -> family(name(table)).contains(one.text()));
     }
 
     Stream<Fact> all(Kind kind) {
