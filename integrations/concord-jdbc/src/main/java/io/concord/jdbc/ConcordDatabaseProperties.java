@@ -12,7 +12,8 @@ import org.springframework.core.env.Environment;
 /**
  * Settings of the caches that follow the database.
  *
- * @param tables Tables whose changes evict cached results. A load that reads another table is not cached.
+ * @param tables Tables whose changes evict cached results. A load that reads another table is not cached. A name without a
+ *     schema counts in every schema.
  * @param initializeSchema Whether Concord creates the triggers for outside changes: 'never' (default), 'always', or 'print' to log
  *     their SQL.
  * @param maxLag Longest time for which an outside change can stay unseen, 5s by default. If it is set, tables without their triggers

@@ -1,13 +1,14 @@
 package io.concord.jdbc;
 
-import io.concord.cache.internal.sql.Lexer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets each instance evict the tables that any instance lists, because the lists differ during a rollout. An instance stores its list
@@ -23,12 +24,10 @@ final class TableLists {
     private static final long TRUST_NANOS = TIME_TO_LIVE.toNanos() - RENEWAL_NANOS;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Cuts all names to PostgreSQL's limit, because the dialect is unknown at the start. */
-    private static final Lexer NAMES = Dialect.POSTGRESQL.lexer(false);
-
     private final Database database;
     private final Set<String> own;
     private volatile Listed listed = new Listed(Set.of(), Long.MAX_VALUE);
+    private volatile @Nullable Resolved resolved;
     private volatile long trustedUntilNanos = System.nanoTime();
     private long dueNanos = trustedUntilNanos;
     private boolean isFailing;
@@ -36,9 +35,14 @@ final class TableLists {
     /** @param stamp precedes the reading of the tables */
     private record Listed(Set<String> tables, long stamp) {}
 
+    /** The {@linkplain Relations ids} that the listed names have in a catalog. */
+    private record Resolved(Listed listed, Catalog catalog, Set<String> ids) {}
+
     TableLists(Database database, Collection<String> own) {
         this.database = database;
-        this.own = own.stream().map(NAMES::simpleName).collect(Collectors.toUnmodifiableSet());
+        this.own = own.stream()
+                .map(table -> table.strip().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns whether the other instances evict the tables of this one. */
@@ -125,12 +129,22 @@ final class TableLists {
 
     private Set<String> followedByOthers(Set<String> unlisted) {
         var known = listed;
+        var catalog = database.catalog();
         var roots = new HashSet<String>();
-        for (var table : unlisted) {
-            if (known.tables().contains(NAMES.name(table)) || isOld(known)) {
-                roots.add(database.catalog().root(table));
+        for (var id : unlisted) {
+            if (idsOf(known, catalog).contains(id) || isOld(known)) {
+                roots.add(catalog.root(id));
             }
         }
         return roots;
+    }
+
+    private Set<String> idsOf(Listed known, Catalog catalog) {
+        var last = resolved;
+        if (last == null || last.catalog() != catalog || !last.listed().equals(known)) {
+            last = new Resolved(known, catalog, catalog.idsOf(known.tables()));
+            resolved = last;
+        }
+        return last.ids();
     }
 }

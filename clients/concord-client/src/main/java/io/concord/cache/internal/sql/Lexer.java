@@ -21,6 +21,12 @@ public record Lexer(Set<Rule> rules, int nameLengthMax) {
     private static final Pattern NUMBER_BEFORE_FROM =
             Pattern.compile("(?i)\\d++(?:e\\d++)?[df]?(?=from(?![\\p{L}\\p{N}_$]))");
 
+    /** PostgreSQL reads such a string as the present time, also with a time of day or in a range. */
+    private static final Pattern RELATIVE_TIME = Pattern.compile("(?i)(?:e?'|[$]\\w*+[$])[-\\s\\d:.,+\\[({\"]*+"
+            + "(?:infinity\\W++)?(?:now|today|tomorrow|yesterday)\\s*+(?:[-'$\\d,+\\])}\"]|allballs|utc|gmt|z|\\w++/)");
+
+    private static final Pattern NAME_PART = Pattern.compile("\"(?:[^\"]|\"\")++\"|`(?:[^`]|``)++`|[^.\\s][^.]*+");
+
     /** The end of a quote or comment that is never closed. */
     private static final int UNCLOSED = Integer.MAX_VALUE;
 
@@ -64,6 +70,11 @@ public record Lexer(Set<Rule> rules, int nameLengthMax) {
         /** The last token of a text that ends within a quote or comment. */
         static final Token OPEN_END = new Token(Kind.SYMBOL, "...");
 
+        static final Token STRING = new Token(Kind.SYMBOL, "'");
+
+        /** A string such as {@code 'now'} or {@code 'today'}. */
+        static final Token NOW = new Token(Kind.SYMBOL, "'now'");
+
         /** Returns the text of a symbol or of an unquoted word. */
         String plain() {
             return kind == Kind.QUOTED ? "\"" : text;
@@ -97,8 +108,18 @@ public record Lexer(Set<Rule> rules, int nameLengthMax) {
 
     /** Like {@link #name}, but first drops the schema and the quotes. */
     public String simpleName(String table) {
-        var last = table.substring(table.lastIndexOf('.') + 1).strip();
-        return name(last.replaceAll("^[\"`](.*)[\"`]$", "$1"));
+        return qualifiedName(table).text();
+    }
+
+    /** Splits a name such as {@code shop."Role"}. Quotes are needed only around a part with a dot. */
+    public Words.Name qualifiedName(String table) {
+        var name = new Words.Name("", "");
+        for (var parts = NAME_PART.matcher(table); parts.find(); ) {
+            var part = parts.group().strip();
+            boolean isQuoted = part.startsWith("\"") || part.startsWith("`");
+            name = new Words.Name(name.text(), isQuoted ? tokens(part).get(0).text() : name(part));
+        }
+        return name;
     }
 
     List<Token> tokens(String sql) {
@@ -156,7 +177,13 @@ public record Lexer(Set<Rule> rules, int nameLengthMax) {
     private int add(String sql, int at, List<Token> tokens) {
         int end = afterString(sql, at);
         if (end > at) {
-            tokens.add(new Token(Kind.SYMBOL, "'"));
+            tokens.add(
+                    RELATIVE_TIME
+                                    .matcher(sql)
+                                    .region(at, Math.min(end, sql.length()))
+                                    .lookingAt()
+                            ? Token.NOW
+                            : Token.STRING);
             return end;
         }
         char first = sql.charAt(at);

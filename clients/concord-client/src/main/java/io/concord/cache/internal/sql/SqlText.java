@@ -99,7 +99,9 @@ public record SqlText(Set<String> tables, Set<String> targets, boolean isWrite, 
 
     private static boolean isQuery(Words words) {
         return words.verbs.isEmpty()
-                || (QUERIES.contains(words.verbs.get(0)) && !words.traits.contains(Words.Trait.WRITES_UNSEEN));
+                || (QUERIES.contains(words.verbs.get(0))
+                        && words.procedures.isEmpty()
+                        && !words.traits.contains(Words.Trait.WRITES_UNSEEN));
     }
 
     private static List<String> tablesOf(List<Token> tokens) {

@@ -30,8 +30,17 @@ public final class Words {
     private static final Set<String> BEFORE_STATEMENT = Set.of("(", "{", "?", "=");
     private static final Set<String> BEFORE_NO_VERB = Set.of("for", "key", "do", "then", "on");
     private static final Set<String> BEFORE_TABLE = Set.of("into", "update", "from", "join", "truncate");
-    private static final Set<String> CLOCKS =
-            Set.of("current_date", "current_time", "current_timestamp", "localtime", "localtimestamp");
+    private static final Set<String> CLOCKS = Set.of(
+            "current_date",
+            "current_time",
+            "current_timestamp",
+            "localtime",
+            "localtimestamp",
+            "utc_date",
+            "utc_time",
+            "utc_timestamp",
+            "sysdate");
+    private static final Set<String> AFTER_LOCKING_FOR = Set.of("update", "share", "no", "key");
     private static final Set<String> OPERATORS = Set.of("=", "<", ">", "!", "+", "-", "|");
 
     public final Set<Name> tables = new LinkedHashSet<>();
@@ -39,6 +48,9 @@ public final class Words {
 
     /** The words before a parenthesis, and those that stand for a function without one. */
     public final Set<Name> functions = new LinkedHashSet<>();
+
+    /** The names after {@code CALL}. */
+    public final Set<Name> procedures = new HashSet<>();
 
     public final Set<Trait> traits = EnumSet.noneOf(Trait.class);
     public final Set<String> temporaryTables = new HashSet<>();
@@ -60,7 +72,13 @@ public final class Words {
         CHANGES_CATALOG,
         /** It may begin a transaction that JDBC does not know. */
         BEGINS,
-        MAY_COMMIT
+        MAY_COMMIT,
+        /** It locks rows or tables, as {@code for update} does. */
+        LOCKS,
+        /** It has a form that reads the clock on PostgreSQL: {@code 'now'}, {@code 'today'}, or {@code age} with one argument. */
+        RELATIVE_TIME,
+        /** It changes a setting of the session, which can be the search path. */
+        SETS
     }
 
     /** The state within one pair of parentheses. */
@@ -80,16 +98,30 @@ public final class Words {
     }
 
     Words(List<Token> tokens) {
+        statements(tokens).forEach(this::add);
+    }
+
+    /** Reads the body of a function, procedure, trigger or rule, in SQL, PL/pgSQL or the language of MariaDB. */
+    public static Words ofBody(String body, Lexer lexer) {
+        var words = new Words(List.of());
+        var reader = new BodyReader(words, lexer.rules().contains(Lexer.Rule.MYSQL_COMMENTS));
+        statements(lexer.tokens(body)).forEach(reader::read);
+        return words;
+    }
+
+    private static List<List<Token>> statements(List<Token> tokens) {
+        var statements = new ArrayList<List<Token>>();
         int from = 0;
         for (int at = 0; at <= tokens.size(); at++) {
             if (at == tokens.size() || tokens.get(at).plain().equals(";")) {
-                add(tokens.subList(from, at));
+                statements.add(tokens.subList(from, at));
                 from = at + 1;
             }
         }
+        return statements;
     }
 
-    private void add(List<Token> statement) {
+    void add(List<Token> statement) {
         var head = statement.stream()
                 .map(Token::plain)
                 .dropWhile(BEFORE_STATEMENT::contains)
@@ -100,6 +132,11 @@ public final class Words {
         }
         var verb = head.get(0);
         verbs.add(verb);
+        switch (verb) {
+            case "lock" -> traits.add(Trait.LOCKS);
+            case "set", "reset" -> traits.add(Trait.SETS);
+            default -> {}
+        }
         var second = head.size() > 1 ? head.get(1) : "";
         var plain = PLAIN.contains(verb)
                 ? List.<String>of()
@@ -108,6 +145,8 @@ public final class Words {
                 || (verb.equals("begin") && AFTER_BEGIN.contains(second))
                 || plain.contains("autocommit")) {
             traits.addAll(List.of(Trait.BEGINS, Trait.MAY_COMMIT));
+        } else if (verb.equals("call")) {
+            addCall(statement.subList(plain.indexOf("call") + 1, statement.size()));
         } else if (verb.equals("use")) {
             usedDatabases.add(token(statement, 1).text());
         } else if (verb.equals("analyze") || (verb.equals("truncate") && !plain.contains("cascade"))) {
@@ -123,6 +162,23 @@ public final class Words {
         } else {
             addUnknown(verb, statement, plain);
         }
+    }
+
+    private void addCall(List<Token> call) {
+        int at = 0;
+        while (token(call, at + 1).plain().equals(".")) {
+            at += 2;
+        }
+        procedures.add(new Name(token(call, at - 2).text(), token(call, at).text()));
+        traits.add(Trait.MAY_COMMIT);
+        addExpression(call);
+    }
+
+    /** Adds the functions and subqueries of an expression. */
+    void addExpression(List<Token> expression) {
+        var query = new ArrayList<>(List.of(new Token(Lexer.Kind.WORD, "select")));
+        query.addAll(expression);
+        scan(query);
     }
 
     private void addUnknown(String verb, List<Token> statement, List<String> plain) {
@@ -148,6 +204,7 @@ public final class Words {
         var level = new Level();
         for (int at = 0; at < statement.size(); at++) {
             var token = statement.get(at);
+            addPhrase(statement, at);
             if (token.plain().equals("(")) {
                 around.push(level);
                 level = inside(level);
@@ -162,6 +219,37 @@ public final class Words {
                 addName(statement, at, level);
             }
         }
+    }
+
+    /** Notes the locks, clocks and sequences that no single word names. */
+    private void addPhrase(List<Token> statement, int at) {
+        var word = statement.get(at).plain();
+        var after = token(statement, at + 1).plain();
+        if ((word.equals("for") && AFTER_LOCKING_FOR.contains(after))
+                || (word.equals("share") && after.equals("mode"))) {
+            traits.add(Trait.LOCKS);
+        } else if (word.equals(Token.NOW.text())
+                || (word.equals("age") && after.equals("(") && hasOneArgument(statement, at + 2))) {
+            traits.add(Trait.RELATIVE_TIME);
+        } else if (word.equals("set_config")) {
+            traits.add(Trait.SETS);
+        } else if (word.equals("value")
+                && after.equals("for")
+                && token(statement, at - 1).plain().matches("next|current|previous")) {
+            functions.add(new Name("", "nextval"));
+        }
+    }
+
+    private static boolean hasOneArgument(List<Token> statement, int from) {
+        int depth = 0;
+        for (int at = from; at < statement.size() && depth >= 0; at++) {
+            var word = statement.get(at).plain();
+            if (depth == 0 && word.equals(",")) {
+                return false;
+            }
+            depth += word.equals("(") ? 1 : word.equals(")") ? -1 : 0;
+        }
+        return true;
     }
 
     private static Level inside(Level outer) {
