@@ -94,7 +94,7 @@ final class Database {
         var effect = known.catalog().effectOf(sql);
         remember(effect.words().usedDatabases, usedDatabases);
         remember(effect.words().temporaryTables, temporaryTables);
-        return !effect.words().targets.isEmpty() && isOld(known) ? effect.inDoubt() : effect;
+        return effect.mayWrite() && isOld(known) ? effect.inDoubt() : effect;
     }
 
     private static void remember(Set<String> names, Set<String> known) {
@@ -112,10 +112,9 @@ final class Database {
         if (!isReplica && !schema.address().equals(addressOf(connection))) {
             return "it reads another database than that of the primary DataSource. Only one database is followed";
         }
-        return !temporaryTables.isEmpty()
-                        && effect.words().tables.stream().anyMatch(name -> temporaryTables.contains(name.text()))
+        return !temporaryTables.isEmpty() && effect.names().stream().anyMatch(temporaryTables::contains)
                 ? "it reads a temporary table"
-                : "";
+                : catalog().obstacleOn(connection, effect);
     }
 
     /** Notes that the catalog was current at this stamp. */
