@@ -240,11 +240,12 @@ abstract class OwnWritesContract {
     }
 
     @Test
-    void code_in_the_database_evicts_every_table(CapturedOutput log) {
+    void code_in_the_database_evicts_every_table_only_if_it_cannot_be_read(CapturedOutput log) {
         assertSeen(PRICE, "call raise_price()");
         assertSeen(PRICE, "insert into repricing values (500)");
 
-        assertThat(log).contains("All followed tables are evicted by a write to repricing");
+        assertThat(log.getOut().contains("All followed tables are evicted by a trigger of repricing"))
+                .isEqualTo(dialect == Dialect.H2 || dialect == Dialect.MYSQL);
     }
 
     @Test
@@ -344,7 +345,7 @@ abstract class OwnWritesContract {
             delimiter = '|',
             value = {
                 "select count(*) from maker, product | concord.database.tables=brand,product,maker",
-                "select top_price() from product | the function top_price",
+                "select price from product for update | it takes a lock",
                 "select price from product where now() is not null | it calls now",
                 "select count(*) from information_schema.tables | a system table"
             })
@@ -356,6 +357,17 @@ abstract class OwnWritesContract {
         assertThat(log.getOut().lines())
                 .filteredOn(line -> line.contains("cache 'plain'") && line.contains(reason))
                 .hasSize(1);
+    }
+
+    @Test
+    void a_function_is_followed_if_its_body_can_be_read() {
+        var query = "select top_price()";
+
+        if (dialect == Dialect.POSTGRESQL || dialect == Dialect.MARIADB) {
+            assertSeen(query, "update product set price = price + 1");
+        } else {
+            reader.assertNeverHits(Style.PLAIN, query, reader.loadOf(query));
+        }
     }
 
     @Test
