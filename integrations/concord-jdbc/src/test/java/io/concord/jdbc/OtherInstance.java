@@ -10,19 +10,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import net.ttddyy.dsproxy.support.ProxyDataSourceBuilder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** An instance in a JVM of its own. Its threads call the cached methods all the time, so that loads race with the writes. */
 final class OtherInstance implements AutoCloseable {
     private static final String ANSWER = "answer: ";
     private static final String SEPARATOR = "\t";
+
+    private static final Set<String> LOADED = ConcurrentHashMap.newKeySet();
 
     private final Process process;
     private final BufferedReader output;
@@ -31,6 +38,8 @@ final class OtherInstance implements AutoCloseable {
     enum Command {
         /** Answers with the result of each query in each style, and whether it was a hit. */
         ASK,
+        /** Answers with the queries that any thread has loaded since the last such command. */
+        LOADED,
         EACH,
         COMMIT,
         ROLL_BACK,
@@ -95,7 +104,7 @@ final class OtherInstance implements AutoCloseable {
         for (var style : List.of(Style.PLAIN, Style.SYNCED)) {
             callers.scheduleWithFixedDelay(
                     () -> Objects.requireNonNull(queries.get())
-                            .forEach(query -> instance.call(style, query, instance.loadOf(query))),
+                            .forEach(query -> instance.call(style, query, () -> load(instance, query))),
                     0,
                     5,
                     TimeUnit.MILLISECONDS);
@@ -109,14 +118,23 @@ final class OtherInstance implements AutoCloseable {
                 if (command == Command.ASK) {
                     queries.set(sql);
                 }
-                System.out.println(
-                        ANSWER + (command == Command.ASK ? ask(instance, sql) : write(instance, command, sql)));
+                var answer = switch (command) {
+                    case ASK -> ask(instance, sql);
+                    case LOADED -> sql.stream().filter(LOADED::remove).collect(Collectors.joining(SEPARATOR));
+                    default -> write(instance, command, sql);
+                };
+                System.out.println(ANSWER + answer);
             }
         } catch (RuntimeException e) {
             System.out.println(ANSWER + e);
         } finally {
             Runtime.getRuntime().halt(0);
         }
+    }
+
+    private static Object load(Instance instance, String query) {
+        LOADED.add(query);
+        return instance.loadOf(query).get();
     }
 
     private static String ask(Instance instance, List<String> queries) {
@@ -126,7 +144,7 @@ final class OtherInstance implements AutoCloseable {
                 var kind = new AtomicReference<>("hit");
                 var value = instance.call(style, query, () -> {
                     kind.set("load");
-                    return instance.loadOf(query).get();
+                    return load(instance, query);
                 });
                 answers.add(kind + " " + value);
             }
@@ -136,16 +154,24 @@ final class OtherInstance implements AutoCloseable {
 
     private static String write(Instance instance, Command command, List<String> statements) {
         Mortal.dies = command == Command.COMMIT_AND_DIE;
+        return String.join(
+                SEPARATOR, run(instance.sql(), instance.bean(TransactionTemplate.class), command, statements));
+    }
+
+    /** Returns the rows or the row count of each statement. */
+    static List<String> run(
+            JdbcTemplate sql, TransactionTemplate transactions, Command command, List<String> statements) {
+        var results = statements.stream()
+                .map(one -> "" + (one.matches("select .*|.* returning .*") ? sql.queryForList(one) : sql.update(one)));
         if (command == Command.EACH) {
-            statements.forEach(instance.sql()::execute);
-        } else {
-            instance.inTransaction(status -> {
-                statements.forEach(instance.sql()::execute);
-                if (command == Command.ROLL_BACK) {
-                    status.setRollbackOnly();
-                }
-            });
+            return results.toList();
         }
-        return "done";
+
+        return Objects.requireNonNull(transactions.execute(status -> {
+            if (command == Command.ROLL_BACK) {
+                status.setRollbackOnly();
+            }
+            return results.toList();
+        }));
     }
 }
