@@ -48,9 +48,10 @@ public final class DatabaseComparison {
         var withTriggers = new HashMap<>(following);
         withTriggers.put("concord.database.initialize-schema", "always");
         var applications = new ArrayList<List<PriceList>>();
+        int unlistedTables = Turns.setting("benchmark.unlisted-tables", 0, 0);
         for (var settings : List.of(Map.<String, String>of(), following, withTriggers)) {
             var name = "shop" + applications.size();
-            PriceList.createDatabase(server, name);
+            PriceList.createDatabase(server, name, unlistedTables);
             applications.add(List.of(
                     PriceList.start(concord, server, name, settings),
                     PriceList.start(concord, server, name, settings)));

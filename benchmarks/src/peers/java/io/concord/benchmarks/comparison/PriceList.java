@@ -49,12 +49,16 @@ public class PriceList {
         this.sql = new JdbcTemplate(source);
     }
 
-    static void createDatabase(Postgres server, String name) throws SQLException {
+    static void createDatabase(Postgres server, String name, int unlistedTables) throws SQLException {
         server.execute("create database " + name);
-        new JdbcTemplate(new DriverManagerDataSource(server.url(name)))
-                .execute("create table price as select n as id, 10 as cents from generate_series(0, " + ROWS + ") n;"
-                        + " alter table price add primary key (id); create table stock (like price including all);"
-                        + " insert into stock select * from price");
+        var sql = new JdbcTemplate(new DriverManagerDataSource(server.url(name)));
+        sql.execute("create table price as select n as id, 10 as cents from generate_series(0, " + ROWS + ") n;"
+                + " alter table price add primary key (id); create table stock (like price including all);"
+                + " insert into stock select * from price");
+        // One transaction cannot hold the locks of all tables.
+        sql.execute("do $$ begin for n in 1.." + unlistedTables + " loop"
+                + " execute format('create table unlisted_%s (id bigint primary key, name varchar(100))', n);"
+                + " if n % 500 = 0 then commit; end if; end loop; end $$");
     }
 
     /** @param name of the database, and the prefix of the caches */

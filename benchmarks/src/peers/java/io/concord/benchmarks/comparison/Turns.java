@@ -32,7 +32,7 @@ final class Turns {
         this.length = Duration.ofMillis(setting("benchmark.turn-millis", turnMillis, 1));
     }
 
-    private static int setting(String name, int byDefault, int minimum) {
+    static int setting(String name, int byDefault, int minimum) {
         var text = System.getProperty(name, Integer.toString(byDefault));
         if (!text.matches("\\d{1,9}") || Integer.parseInt(text) < minimum) {
             throw new IllegalArgumentException(name + " is '" + text + "'; use a whole number of at least " + minimum);
