@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -26,6 +27,9 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
 
     /** Returns whether all rows were read. */
     boolean evictAndDelete(Connection connection) throws SQLException {
+        if (catalog.dialect.isMysql() && hasOnlyOwner(connection)) {
+            return true;
+        }
         var ids = new ArrayList<String>();
         var tables = new HashSet<String>();
         String owner = null;
@@ -59,6 +63,29 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
             }
         }
         return ids.size() < ROWS_MAX - 1;
+    }
+
+    /** Saves an idle poll its transaction. With auto-commit, MariaDB locks no row at any isolation, and a dirty read hides only evicted rows. */
+    private boolean hasOnlyOwner(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.setQueryTimeout(Dialect.QUERY_SECONDS_MAX);
+            var rows = statement.executeQuery("select id, table_name from " + name + " limit 2");
+            return rows.next()
+                    && rows.getLong(1) == OWNER
+                    && changes.identity().equals(rows.getString(2))
+                    && !rows.next();
+        }
+    }
+
+    Optional<String> owner(Connection connection) throws SQLException {
+        try (var transaction = new Transaction(connection, catalog.dialect);
+                var statement = connection.createStatement()) {
+            statement.setQueryTimeout(Dialect.QUERY_SECONDS_MAX);
+            var row = statement.executeQuery("select table_name from " + name + " where id = " + OWNER);
+            var owner = Optional.ofNullable(row.next() ? row.getString(1) : null);
+            transaction.commit();
+            return owner;
+        }
     }
 
     /** An earlier owner may have deleted rows, so every table counts as changed. */

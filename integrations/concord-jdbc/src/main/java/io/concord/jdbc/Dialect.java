@@ -66,9 +66,13 @@ enum Dialect {
         return quoted(schema) + "." + quoted(name);
     }
 
-    /** Returns facts that change whenever the catalog does, and are cheap to read; empty if the database has none. */
+    /** Returns facts that change whenever the catalog does, and are cheap to read; empty if the database has none. MariaDB also needs {@link MariadbDdl}. */
     Set<Fact> version(Connection connection) throws SQLException {
-        return this == POSTGRESQL ? read(connection, "postgresql-version.sql") : Set.of();
+        return switch (this) {
+            case POSTGRESQL -> read(connection, "postgresql-version.sql");
+            case MARIADB -> read(connection, "mariadb-version.sql");
+            case MYSQL, H2 -> Set.of();
+        };
     }
 
     Set<Fact> facts(Connection connection) throws SQLException {

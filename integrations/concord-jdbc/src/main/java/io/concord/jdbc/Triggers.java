@@ -1,6 +1,7 @@
 package io.concord.jdbc;
 
 import io.concord.cache.internal.sql.Operation;
+import io.concord.jdbc.ChangeTableChoice.Location;
 import io.concord.jdbc.Fact.Kind;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -10,7 +11,6 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,47 +19,41 @@ import org.springframework.util.DigestUtils;
 
 /** The change table and the triggers that report outside changes: which ones a catalog needs, and the SQL that adds and removes them. */
 final class Triggers {
-    static final String TABLE = "concord_changes";
-
     private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9_]{1,48}");
 
     private final Catalog catalog;
     private final Dialect dialect;
-    private final String schema;
-    private final String user;
+    private final Location location;
+    private final boolean hasTable;
+    private final List<Trigger> needed;
 
     /** @param tables the followed tables whose changes it reports */
     private record Trigger(Fact table, String name, Operation operation, Set<String> tables) {}
 
-    Triggers(Catalog catalog) {
-        var home = catalog.all(Kind.HOME).findAny().orElse(new Fact(Kind.HOME, "", "", ""));
+    Triggers(Catalog catalog, Location location) {
         this.catalog = catalog;
         this.dialect = catalog.dialect;
-        this.schema = changeTable().orElse(home).schema();
-        this.user = home.name();
-    }
-
-    private Optional<Fact> changeTable() {
-        return catalog.all(Kind.TABLE)
-                .filter(table -> table.name().equals(TABLE))
-                .min(Comparator.comparing(Fact::schema));
+        this.location = location;
+        this.hasTable = ChangeTableChoice.existing(catalog).contains(location);
+        this.needed = findNeeded();
     }
 
     boolean hasTable() {
-        return changeTable().isPresent();
+        return hasTable;
     }
 
     /** Returns the quoted name of the change table. */
     String table() {
-        return dialect.quoted(schema, TABLE);
+        return location.quoted(dialect);
     }
 
     /** PostgreSQL has one trigger for all operations, and fires it for cascades. MariaDB does neither. */
-    private List<Trigger> needed() {
+    private List<Trigger> findNeeded() {
         var operations = dialect.isMysql() ? List.of(Operation.values()) : List.of(Operation.INSERT);
         return catalog.all(Kind.TABLE)
+                .filter(table -> dialect == Dialect.MARIADB || catalog.isFollowed(table))
                 .sorted(Comparator.comparing(Fact::schema).thenComparing(Fact::name))
-                .filter(table -> !table.name().equals(TABLE))
+                .filter(table -> !table.name().equals(location.name()))
                 .flatMap(table -> operations.stream()
                         .map(operation -> new Trigger(
                                 table,
@@ -74,7 +68,7 @@ final class Triggers {
 
     private String name(Fact table, Operation operation) {
         if (!dialect.isMysql()) {
-            return TABLE;
+            return location.name();
         }
         var own = PLAIN_NAME.matcher(table.name()).matches()
                 ? table.name()
@@ -84,9 +78,10 @@ final class Triggers {
 
     private List<Trigger> missing() {
         var present = catalog.all(Kind.REPORTER)
+                .filter(fact -> dialect.isMysql() || Location.writtenBy(fact).equals(location))
                 .map(fact -> List.of(fact.schema(), fact.name(), nameOf(fact)))
                 .collect(Collectors.toSet());
-        return needed().stream()
+        return needed.stream()
                 .filter(one -> !hasTable()
                         || !present.contains(
                                 List.of(one.table().schema(), one.table().name(), one.name())))
@@ -109,7 +104,7 @@ final class Triggers {
 
     /** Returns the statements for a database that has nothing yet. */
     List<String> creation() {
-        return creation(needed(), true);
+        return creation(needed, true);
     }
 
     private List<String> creation(List<Trigger> triggers, boolean withTable) {
@@ -125,7 +120,8 @@ final class Triggers {
     }
 
     private String mariadbTable() {
-        return "create table if not exists " + dialect.quoted(TABLE) + " (id bigint auto_increment primary key,"
+        return "create table if not exists " + dialect.quoted(location.name())
+                + " (id bigint auto_increment primary key,"
                 + " table_name varchar(400) character set utf8mb4 not null, operation smallint not null) engine=InnoDB";
     }
 
@@ -140,13 +136,14 @@ final class Triggers {
                         dialect.quoted(trigger.name()),
                         trigger.operation().name().toLowerCase(Locale.ROOT),
                         dialect.quoted(name),
-                        dialect.quoted(TABLE),
+                        dialect.quoted(location.name()),
                         text,
                         ChangeTable.OPERATIONS.indexOf(trigger.operation()));
     }
 
     /** Only instances of release 7ade5f2c let the table generate an id. */
     private List<String> postgresqlTable() {
+        var user = catalog.all(Kind.HOME).map(Fact::name).findAny().orElse("");
         return List.of(
                 "create table if not exists " + table() + " (id bigint generated by default as identity primary key,"
                         + " table_name text not null, operation smallint not null)",
@@ -171,7 +168,7 @@ final class Triggers {
     /** Returns the statements that update what an earlier release has installed. They lock no table. */
     List<String> migration() {
         return catalog.all(Kind.OUTDATED_FUNCTION)
-                .map(function -> postgresqlFunction(dialect.quoted(function.schema(), TABLE)))
+                .map(function -> postgresqlFunction(dialect.quoted(function.schema(), function.name())))
                 .sorted()
                 .toList();
     }
@@ -179,9 +176,9 @@ final class Triggers {
     private List<String> postgresql(Trigger trigger) {
         var target = dialect.quoted(trigger.table().schema(), trigger.table().name());
         return List.of(
-                "create trigger " + TABLE + " after insert or update or delete or truncate on " + target
+                "create trigger " + location.name() + " after insert or update or delete or truncate on " + target
                         + " for each statement execute function " + table() + "()",
-                "alter table " + target + " enable always trigger " + TABLE);
+                "alter table " + target + " enable always trigger " + location.name());
     }
 
     private String drop(Fact table, String trigger) {
@@ -195,9 +192,11 @@ final class Triggers {
             return List.of("drop function if exists " + table() + "() cascade", "drop table if exists " + table());
         }
         var triggers = Stream.concat(
-                needed().stream().map(trigger -> drop(trigger.table(), trigger.name())),
+                needed.stream().map(trigger -> drop(trigger.table(), trigger.name())),
                 catalog.all(Kind.REPORTER).map(fact -> drop(fact, nameOf(fact))));
-        return Stream.concat(triggers.distinct().sorted(), Stream.of("drop table if exists " + dialect.quoted(TABLE)))
+        return Stream.concat(
+                        triggers.distinct().sorted(),
+                        Stream.of("drop table if exists " + dialect.quoted(location.name())))
                 .toList();
     }
 

@@ -30,11 +30,14 @@ final class Watcher implements AutoCloseable {
     private final ConcordDatabaseProperties settings;
     private final List<Thread> threads =
             List.of(new Thread(this::run, "concord-database"), new Thread(this::runLists, "concord-table-lists"));
-    private final Truncations truncations = new Truncations();
+
+    private final MariadbDdl mariadbDdl = new MariadbDdl();
+    private final ChangeTableChoice choice;
     private volatile boolean isClosed;
 
     // Only one thread at a time uses these.
     private Set<Fact> version = Set.of();
+    private @Nullable Triggers adoptedTriggers;
     private @Nullable ChangeTable changeTable;
     private boolean followsOutside;
     private boolean isIncomplete;
@@ -49,6 +52,7 @@ final class Watcher implements AutoCloseable {
         this.lists = lists;
         this.connections = connections;
         this.settings = settings;
+        this.choice = new ChangeTableChoice(database, settings.tables(), wantsTriggers());
         threads.forEach(thread -> thread.setDaemon(true));
     }
 
@@ -123,6 +127,9 @@ final class Watcher implements AutoCloseable {
     private boolean round() throws SQLException {
         long began = System.nanoTime();
         boolean isConnected = database.changes().isCurrent();
+        if (!isConnected && choice.needsCluster()) {
+            return true;
+        }
         long checkNanos = followsOutside ? settings.lag().toNanos() / 3 : CHECK_NANOS;
         boolean checks =
                 !database.isKnown() || began - checkedNanos >= checkNanos || (isConnected && database.hasOldCatalog());
@@ -160,24 +167,24 @@ final class Watcher implements AutoCloseable {
 
     private void check(Connection connection) throws SQLException {
         refresh(connection);
-        if ((isIncomplete || !migration.isEmpty())
+        if (adoptedTriggers != null
+                && (isIncomplete || !migration.isEmpty())
                 && settings.initializeSchema() == Initialization.ALWAYS
                 && System.nanoTime() - installNanos >= 0) {
-            install(connection);
+            install(connection, adoptedTriggers);
             refresh(connection);
         }
         logMigration();
         var catalog = database.catalog();
         if (followsOutside
                 && catalog.dialect.isMysql()
-                && truncations.haveHappened(connection, catalog, database.changes())) {
+                && mariadbDdl.mayHaveChangedRows(connection, catalog, database.changes())) {
             database.forgetAll();
         }
     }
 
     /** A function of another owner must not keep new tables from getting their triggers. */
-    private void install(Connection connection) {
-        var triggers = new Triggers(database.catalog());
+    private void install(Connection connection, Triggers triggers) {
         try {
             triggers.migrate(connection);
         } catch (SQLException e) {
@@ -209,19 +216,26 @@ final class Watcher implements AutoCloseable {
         long stamp = database.changes().stamp();
         var dialect = Dialect.of(connection.getMetaData());
         var present = dialect.version(connection);
+        if (dialect == Dialect.MARIADB
+                && (mariadbDdl.mayHaveRun(connection, database.catalog()) || database.hasOldCatalog())) {
+            version = Set.of();
+        }
         var catalog = present.isEmpty() || !present.equals(version)
                 ? new Catalog(dialect, dialect.facts(connection), settings.tables())
                 : database.catalog();
         if (database.isKnown() && catalog.facts.equals(database.catalog().facts)) {
             database.confirm(stamp);
         } else {
-            adopt(catalog, stamp, Database.addressOf(connection));
+            adopt(
+                    catalog,
+                    new Triggers(catalog, choice.choose(connection, catalog)),
+                    stamp,
+                    Database.addressOf(connection));
         }
         version = present;
     }
 
-    private void adopt(Catalog catalog, long stamp, String address) {
-        var triggers = new Triggers(catalog);
+    private void adopt(Catalog catalog, Triggers triggers, long stamp, String address) {
         followsOutside = followsOutside(catalog.dialect, triggers);
         var unreported = followsOutside ? triggers.unreported() : Set.<String>of();
         if (!database.isKnown()) {
@@ -235,6 +249,7 @@ final class Watcher implements AutoCloseable {
                             + " or set concord.database.initialize-schema=always:"
                             + Triggers.script(triggers.additions()));
         }
+        adoptedTriggers = triggers;
         migration = triggers.migration();
         isIncomplete = !unreported.isEmpty();
         changeTable = followsOutside && triggers.hasTable()
@@ -245,13 +260,16 @@ final class Watcher implements AutoCloseable {
 
     /** H2 ignores the settings, so that tests can have those of production. */
     private boolean followsOutside(Dialect dialect, Triggers triggers) {
-        boolean isWanted = settings.maxLag() != null || settings.initializeSchema() == Initialization.ALWAYS;
-        if (dialect == Dialect.MYSQL && isWanted) {
+        if (dialect == Dialect.MYSQL && wantsTriggers()) {
             throw new CannotFollowException(
                     "outside changes are followed only on PostgreSQL and MariaDB",
                     "Remove concord.database.max-lag and concord.database.initialize-schema");
         }
-        return hasTriggers(dialect) && (isWanted || triggers.hasTable());
+        return hasTriggers(dialect) && (wantsTriggers() || triggers.hasTable());
+    }
+
+    private boolean wantsTriggers() {
+        return settings.maxLag() != null || settings.initializeSchema() == Initialization.ALWAYS;
     }
 
     private static boolean hasTriggers(Dialect dialect) {

@@ -3,8 +3,16 @@ select 'VERSION', pg_postmaster_start_time()::text, count(*)::text, sum(xmin::te
   select xmin from pg_class where oid >= 16384 and relpersistence <> 't'
   union all select xmin from pg_rewrite where oid >= 16384
   union all select xmin from pg_trigger
-  union all select xmin from pg_constraint where contype = 'f'
+  union all select xmin from pg_constraint where contype = 'f' or contypid <> 0
+    or contype = 'c' and connamespace not in (select oid from pg_namespace where nspname ~ '^pg_')
   union all select xmin from pg_proc where oid >= 16384
   union all select xmin from pg_policy
   union all select xmin from pg_inherits
+  union all select xmin from pg_enum
+  union all select xmin from pg_type where typtype in ('d', 'e', 'r')
+  union all select xmin from pg_namespace where nspname !~ '^pg_'
+  -- The columns of all tables would take too long. These belong to views, composite types and tables with Concord's triggers.
+  union all select xmin from pg_attribute where attnum > 0 and attrelid = any (array(
+    select tgrelid from pg_trigger where tgname ~ '^concord_changes'
+    union select oid from pg_class where oid >= 16384 and relkind in ('v', 'c') and relpersistence <> 't'))
   union all select xmin from pg_attrdef) objects

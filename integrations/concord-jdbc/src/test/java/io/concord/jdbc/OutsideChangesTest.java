@@ -150,6 +150,40 @@ class OutsideChangesTest {
     }
 
     @Test
+    void a_migration_that_fires_no_trigger_is_seen() throws Exception {
+        database.run(
+                dialect.isMysql()
+                        ? List.of(
+                                "create table stock (low int, high int, state enum ('new', 'used'))",
+                                "insert into stock values (1, 2, 'new')")
+                        : List.of(
+                                "create type state as enum ('new', 'used')",
+                                "create type extent as (width int, height int)",
+                                "create table stock (low int, high int, state state, size extent)",
+                                "insert into stock values (1, 2, 'new', (3, 4))"));
+        database.run(List.of("create view bounds as select low, high from stock"));
+        start(ALWAYS);
+
+        assertSeen("select low from stock", swap("alter table stock rename column", "low", "high"));
+        if (dialect.isMysql()) {
+            assertSeen("select state + 0 from stock", "alter table stock modify state enum ('used', 'new')");
+        } else {
+            assertSeen("select state from stock", "alter type state rename value 'new' to 'mint'");
+            assertSeen("select (size).width from stock", swap("alter type extent rename attribute", "width", "height"));
+            assertSeen("select low from bounds", swap("alter view bounds rename column", "low", "high"));
+            assertSeen(PRICE, "alter table product alter price type int using price * 2");
+            assertSeen(
+                    PRICE,
+                    "alter table product disable trigger user;" + RAISE + "; alter table product enable trigger user");
+        }
+        assertSeen(PRICE, "alter table product drop price; alter table product add price int");
+    }
+
+    private static String swap(String rename, String first, String second) {
+        return "%1$s %2$s to spare; %1$s %3$s to %2$s; %1$s spare to %3$s".formatted(rename, first, second);
+    }
+
+    @Test
     void the_schema_changes_only_by_the_printed_scripts(CapturedOutput log) throws Exception {
         var shop = start("concord.database.initialize-schema=print");
         var scripts = log.getOut().split("\n-- Add\n", -1)[1].split("\n-- Remove\n", -1);

@@ -119,7 +119,8 @@ class PollingTest {
                 "spring.datasource.hikari.auto-commit=false",
                 "spring.datasource.hikari."
                         + (isMariadb ? "catalog=shop" : "connection-init-sql=set search_path = sales, public"))) {
-            assertThat(shop.sql().queryForList("select * from concord_changes")).isNotEmpty();
+            assertThat(shop.sql().queryForList("select * from concord_changes" + (isMariadb ? "" : "_sales")))
+                    .isNotEmpty();
             assertFollowsWithFullPool(shop);
         }
     }
