@@ -77,7 +77,7 @@ class TableListsTest {
     void an_instance_evicts_a_table_that_only_the_next_release_lists(CapturedOutput log) {
         var old = listing("brand");
         var next = listing("brand,PUBLIC.Product");
-        await().until(() -> log.getAll().contains("Other instances follow the tables [product]"));
+        await().until(() -> log.getAll().contains("Other instances follow the tables [public.product]"));
         var restarted = listing("brand");
 
         next.fill(PRICE);
