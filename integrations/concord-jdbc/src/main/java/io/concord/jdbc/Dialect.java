@@ -103,7 +103,10 @@ enum Dialect {
             if (this != H2) {
                 statement.setQueryTimeout(QUERY_SECONDS_MAX);
             }
-            for (var query : text(file).split(";", -1)) {
+            // PostgreSQL knows this hint only since version 12.
+            boolean lacksHint = this == POSTGRESQL && connection.getMetaData().getDatabaseMajorVersion() < 12;
+            var script = lacksHint ? text(file).replace(" not materialized", "") : text(file);
+            for (var query : script.split(";", -1)) {
                 if (!query.isBlank()) {
                     try (var rows = statement.executeQuery(query.strip())) {
                         while (rows.next()) {

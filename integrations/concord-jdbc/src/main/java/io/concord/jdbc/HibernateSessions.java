@@ -160,6 +160,10 @@ final class HibernateSessions implements Sessions {
             followed.addAll(effect.reads());
             if (!effect.obstacle().isEmpty() && reached.obtain().contains(entity)) {
                 load.doubt("it may have taken " + entity + " from Hibernate's session, and so " + effect.obstacle());
+            } else if (effect.needsSearchPath() && reached.obtain().contains(entity)) {
+                load.doubt(
+                        "it may have taken " + entity
+                                + " from Hibernate's session, and only some tables of that name are listed. Give the entity a schema");
             }
         });
         load.tables.addAll(followed);

@@ -3,7 +3,6 @@ package io.concord.jdbc;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
-import java.sql.SQLTransientConnectionException;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -37,9 +36,8 @@ final class LateCommits implements AutoCloseable {
     /** Returns whether the failure is an answer of the database, after which the statement no longer runs. */
     static boolean isRefusal(Throwable failure) {
         return failure instanceof SQLException e
-                && !(e instanceof SQLNonTransientConnectionException
-                        || e instanceof SQLTransientConnectionException
-                        || e instanceof SQLRecoverableException)
+                && !(e instanceof SQLNonTransientConnectionException || e instanceof SQLRecoverableException)
+
                 // The SQL standard calls these "connection exception" and "statement completion unknown".
                 && !String.valueOf(e.getSQLState()).matches("08...|40003");
     }

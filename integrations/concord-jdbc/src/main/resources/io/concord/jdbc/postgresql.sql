@@ -10,7 +10,7 @@ routine as not materialized (
   select p.*, p.xmin as version, nspname::text as schema, lanname, format('select %I.%I()', nspname, proname) as invocation,
     case when provolatile = 'i' and prorettype <> 'trigger'::regtype then 'IMMUTABLE_FUNCTION'
       when provolatile <> 'v' or lanname = 'internal' then 'READING_FUNCTION'
-      when lanname <> 'c' or prosrc = 'dblink_exec' or prokind = 'p' then 'WRITING_FUNCTION'
+      when lanname <> 'c' or prosrc = 'dblink_exec' or to_jsonb(p) ->> 'prokind' = 'p' then 'WRITING_FUNCTION'
       when prorettype <> 'trigger'::regtype
         or prosrc in ('moddatetime', 'insert_username', 'autoinc', 'check_primary_key', 'lo_manage', 'triggered_change_notification')
         then 'READING_FUNCTION'
