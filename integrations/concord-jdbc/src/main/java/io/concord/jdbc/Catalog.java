@@ -196,7 +196,7 @@ final class Catalog {
         return path.equals(usualPath) ? "" : obstacleWith(path, effect.words());
     }
 
-    /** Returns the tables that a trigger's report stands for, also those that only other instances follow. Other triggers report for themselves. */
+    /** Returns the tables that a trigger's report stands for, even if only other instances follow them. Other triggers report for themselves. */
     Set<String> changedBy(String table, Operation operation) {
         var tables = relations.withId(lexer.name(table));
         return tables.isEmpty()

@@ -180,7 +180,7 @@ final class JdbcProxy implements ProxyClasses.Handler {
             }
         }
         var type = typeOf(result);
-        // If this connection wraps that of another bean, the other observer has the statement already.
+        // If this connection wraps a connection of another bean, the other observer has the statement already.
         if (type == null || (!unwraps && isProxy(result))) {
             return result;
         }

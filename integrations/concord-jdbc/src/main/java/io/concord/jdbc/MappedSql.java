@@ -47,7 +47,7 @@ final class MappedSql {
     /**
      * @param own reads the tables that store it
      * @param loaded reads all tables on which its loaded state depends
-     * @param written reads all tables that its change can write: for an entity also those of its collections
+     * @param written reads all tables that its change can write: including the tables of an entity's collections
      */
     record Queries(String own, String loaded, String written) {}
 

@@ -90,7 +90,7 @@ class SessionsTest {
         return () -> List.of(shop.loadOf("select 1").get(), part.get());
     }
 
-    /** Repeats the whole transaction, because one that is older than the last eviction stores nothing. */
+    /** Repeats the whole transaction, because a transaction that is older than the last eviction stores nothing. */
     private void fillInTransaction(Runnable before, Supplier<?> load, Runnable after) {
         await().pollInSameThread()
                 .pollDelay(Duration.ZERO)
