@@ -22,14 +22,14 @@ import javax.cache.processor.EntryProcessor;
  * statistics are enabled.
  *
  * <p>A {@code CacheWriter} ({@code setWriteThrough}) is called within the operation, before the cluster is changed. If it throws,
- * the entry is not changed. If the cluster then fails to store the change, the writer has a change that the cache does not have.
+ * the entry is not changed. If the cluster then fails to store the change, the client removes the stale entry as soon as it can.
  *
  * <ul>
  *   <li>Within one JVM, the operations that change a key through the writer run one after the other, including bulk operations.
  *       The writer therefore receives the changes of a key in their order and once each. Operations that a writer or an entry
  *       processor calls itself do not wait for this order.
- *   <li>There is no lock between JVMs. If two JVMs change a key at the same time, their writers may be called in a different
- *       order than the cluster applies the changes.
+ *   <li>Other JVMs wait for the key, too. A client of an earlier release does not wait, and a JVM that pauses for three seconds
+ *       loses its turn. Two writers can then run at the same time.
  *   <li>Conditional operations (<em>putIfAbsent</em>, <em>replace</em>, {@code remove(key, value)}, {@code compareAndSet},
  *       {@code invoke}) read the entry, call the writer, and store if the entry has not changed. If it has changed, through
  *       another JVM, by expiry or by a load, the operation starts again. The writer is then called again, or it was called
