@@ -151,12 +151,12 @@ class EhcacheFileTest extends OpeningFixture {
             <resources><heap>5</heap><offheap unit="MB">100</offheap></resources> | caches.prices.evictable=true | 20 | 20
             """)
     void the_largest_tier_limits_a_local_or_evictable_cache(String size, String settings, int min, int max) {
-        assertThat(keptOfTwenty(prices(size, settings.split(" ", -1)))).isBetween(min, max);
+        assertKeepsOfTwenty(prices(size, settings.split(" ", -1)), min, max);
     }
 
     @Test
     void a_size_evicts_no_shared_state() {
-        assertThat(keptOfTwenty(prices("<heap>5</heap>"))).isEqualTo(20);
+        assertKeepsOfTwenty(prices("<heap>5</heap>"), 20, 20);
         assertThat(warnings).anyMatch(line -> line.contains("concord.client.caches.prices.evictable=true"));
     }
 

@@ -61,7 +61,7 @@ class ForeignObjectTest extends OpeningFixture {
                 .forEach((name, configuration) -> {
                     var cache = manager.createCache(name, configuration);
                     assertExpiresAfterAnHour(cache);
-                    assertThat(keptOfTwenty(cache)).as(name).isBetween(1, 5);
+                    assertKeepsOfTwenty(cache, 1, 5);
                 });
 
         assertThat(warnings).noneMatch(line -> line.contains("cannot use"));
@@ -81,7 +81,7 @@ class ForeignObjectTest extends OpeningFixture {
     void a_lower_tier_of_ehcache_lifts_the_limit_of_the_heap() {
         var tiered = ehcache.withResourcePools(ResourcePoolsBuilder.heap(5).offheap(100, MemoryUnit.MB));
 
-        assertThat(keptOfTwenty(local(fromEhcacheCacheConfiguration(tiered)))).isEqualTo(20);
+        assertKeepsOfTwenty(local(fromEhcacheCacheConfiguration(tiered)), 20, 20);
         assertThat(warnings).noneMatch(line -> line.contains("prices"));
     }
 

@@ -1,6 +1,7 @@
 package io.concord.jcache.foreign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
@@ -110,10 +111,11 @@ abstract class OpeningFixture {
         assertThat(cache.get("tea")).isNull();
     }
 
-    /** Puts 20 values of 1,000 characters, and counts the values that stay. */
-    static int keptOfTwenty(Cache<Object, Object> cache) {
+    /** Puts 20 values of 1,000 characters, and checks how many stay. The leader makes room in a shared cache only after the put. */
+    static void assertKeepsOfTwenty(Cache<Object, Object> cache, int min, int max) {
         var keys = IntStream.range(0, 20).boxed().collect(Collectors.toSet());
         keys.forEach(key -> cache.put(key, "x".repeat(1_000)));
-        return cache.getAll(keys).size();
+        await().untilAsserted(() ->
+                assertThat(cache.getAll(keys).keySet()).as(cache.getName()).hasSizeBetween(min, max));
     }
 }

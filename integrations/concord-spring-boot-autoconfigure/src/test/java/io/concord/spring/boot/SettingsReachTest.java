@@ -1,6 +1,7 @@
 package io.concord.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
@@ -172,7 +173,9 @@ class SettingsReachTest {
 
                     keys.forEach(key -> prices.get(key, () -> "3"));
 
-                    assertThat(keys).filteredOn(key -> prices.get(key) != null).hasSizeBetween(1, 5);
+                    await().untilAsserted(() -> assertThat(keys)
+                            .filteredOn(key -> prices.get(key) != null)
+                            .hasSizeBetween(1, 5));
                     store.advance(Duration.ofHours(2));
                     assertThat(keys).allMatch(key -> prices.get(key) == null);
                 });
