@@ -10,6 +10,7 @@ import io.concord.cache.operation.ExpiryRules;
 import io.concord.cache.operation.KeyLanes;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.cache.operation.NearReads;
+import io.concord.cache.operation.OperationState;
 import io.concord.cache.operation.ReadThrough;
 import io.concord.cache.operation.WriteThrough;
 import io.concord.cache.setup.CacheSetup;
@@ -65,7 +66,8 @@ record CacheFactory(
                 lanes,
                 beans.statistics(),
                 listeners::delivered,
-                environment.timeout());
+                environment.timeout(),
+                new OperationState());
         wiring.warnIfNearCacheIsUnused();
         var ahead = new AheadLoader<>(wiring, threads.loads(), threads.steps());
         var cache = new ClusteredCache<>(

@@ -27,19 +27,6 @@ public record CacheWiring<K, V>(
         OperationState state) {
     private static final int CALLERS_MAX = 8;
 
-    public CacheWiring(
-            Arguments<K, V> arguments,
-            EntryStore<K, V> store,
-            ExpiryRules expiry,
-            ReadThrough<K, V> loader,
-            WriteThrough<K, V> writer,
-            KeyLanes lanes,
-            CacheStatistics statistics,
-            LongFunction<CompletionStage<Void>> delivered,
-            Duration timeout) {
-        this(arguments, store, expiry, loader, writer, lanes, statistics, delivered, timeout, new OperationState());
-    }
-
     /** Returns the misses after which a put counts as a load. */
     public DirectMisses misses() {
         return state.misses;
@@ -96,7 +83,8 @@ public record CacheWiring<K, V>(
                 lanes,
                 new CacheStatistics(activity),
                 delivered,
-                timeout);
+                timeout,
+                new OperationState());
     }
 
     /** Warns if the expiry policy sends every read to the cluster. */

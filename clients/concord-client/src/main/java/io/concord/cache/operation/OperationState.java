@@ -8,6 +8,4 @@ public final class OperationState {
     final Loading.UnderWay loads = new Loading.UnderWay();
     final UpdateQueues updates = new UpdateQueues();
     final StaleEntries stale = new StaleEntries();
-
-    OperationState() {}
 }
