@@ -178,6 +178,7 @@ final class LocalNodes implements AutoCloseable {
                         members,
                         founding,
                         Optional.empty(),
+                        Optional.empty(),
                         HttpsSettings.DEFAULT,
                         directory.resolve(id),
                         AccessSettings.STANDARD,

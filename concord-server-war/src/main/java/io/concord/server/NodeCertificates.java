@@ -1,12 +1,10 @@
 package io.concord.server;
 
 import io.concord.server.certificates.CertificateFileException;
-import io.concord.server.certificates.CertificateSource;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.certificates.ContainerReload;
 import io.concord.server.certificates.ContainerStores;
-import io.concord.server.certificates.Credentials;
 import io.concord.server.certificates.HttpsCertificates;
-import io.concord.server.config.ClusterTls;
 import io.concord.server.config.InvalidConfigurationException;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.ShippedServer;
@@ -14,13 +12,15 @@ import io.concord.server.ops.NodeGauges;
 import io.concord.server.service.NodeDiagnosis;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
-/** The certificates of the HTTPS port and of the cluster port. Installs the first and reports when each expires. */
+/** The certificates of the HTTPS port and of the cluster port. Follows their files, and reports when each expires. */
 final class NodeCertificates implements AutoCloseable {
     /** Variable of server.xml with the directory of the container's key stores. Not a setting. */
     private static final String DIRECTORY = "certificates.directory";
@@ -34,12 +34,18 @@ final class NodeCertificates implements AutoCloseable {
     /** Empty in an operator's own server, which manages its certificates itself. */
     private final Optional<HttpsCertificates> https;
 
-    /** Certificate of the cluster port, read once at the start, as the members do; empty if that port has none. */
-    private final Optional<NodeDiagnosis.Certificate> cluster;
+    /** Empty if the cluster port has no TLS. */
+    private final Optional<ClusterTls> cluster;
+
+    private final ScheduledExecutorService reloads = Executors.newSingleThreadScheduledExecutor(task -> {
+        var thread = new Thread(task, "concord-cluster-certificates");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     private NodeCertificates(Optional<HttpsCertificates> https, Optional<ClusterTls> cluster) {
         this.https = https;
-        this.cluster = cluster.map(tls -> new NodeDiagnosis.Certificate(CLUSTER_PORT, end(tls)));
+        this.cluster = cluster;
     }
 
     /**
@@ -52,10 +58,14 @@ final class NodeCertificates implements AutoCloseable {
                 ? Optional.of(install(config, node, gauges))
                 : Optional.<HttpsCertificates>empty();
         var certificates = new NodeCertificates(https, node.tls());
-        certificates
-                .cluster
-                .filter(known -> known.end().isPresent())
-                .ifPresent(known -> gauges.certificate(known.port(), known::end));
+        node.tls().ifPresent(tls -> {
+            gauges.certificate(CLUSTER_PORT, () -> Optional.of(tls.end()));
+            var millis = node.https().reloadPeriod().toMillis();
+            certificates.reloads.scheduleWithFixedDelay(tls::reload, millis, millis, TimeUnit.MILLISECONDS);
+        });
+        if (https.isPresent() || node.tls().isPresent()) {
+            gauges.certificateAlarm(certificates::isFailing);
+        }
         return certificates;
     }
 
@@ -71,7 +81,6 @@ final class NodeCertificates implements AutoCloseable {
                     Clock.systemUTC());
 
             gauges.certificate(HTTPS_PORT, served::end);
-            gauges.certificateAlarm(served::isFailing);
             return served;
         } catch (CertificateFileException e) {
             throw new InvalidConfigurationException(
@@ -83,12 +92,14 @@ final class NodeCertificates implements AutoCloseable {
     List<NodeDiagnosis.Certificate> all() {
         return Stream.concat(
                         https.stream().map(served -> new NodeDiagnosis.Certificate(HTTPS_PORT, served.end())),
-                        cluster.stream())
+                        cluster.stream()
+                                .map(tls -> new NodeDiagnosis.Certificate(CLUSTER_PORT, Optional.of(tls.end()))))
                 .toList();
     }
 
     @Override
     public void close() {
+        reloads.shutdown();
         https.ifPresent(HttpsCertificates::close);
     }
 
@@ -100,12 +111,8 @@ final class NodeCertificates implements AutoCloseable {
                         + " which sets it, and use the server.xml of this release")));
     }
 
-    private static Optional<Instant> end(ClusterTls tls) {
-        try {
-            return Optional.of(new CertificateSource.KeyStoreFile(tls.keystore(), tls.keystorePassword()).read())
-                    .map(Credentials::end);
-        } catch (CertificateFileException e) {
-            return Optional.empty();
-        }
+    private boolean isFailing() {
+        return https.filter(HttpsCertificates::isFailing).isPresent()
+                || cluster.filter(ClusterTls::isFailing).isPresent();
     }
 }

@@ -1,6 +1,9 @@
 package io.concord.server;
 
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.CertificateFileException;
+import io.concord.server.certificates.CertificateSource;
+import io.concord.server.certificates.ClusterTls;
+import io.concord.server.certificates.TrustSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -95,13 +98,25 @@ public final class TestAuthority {
                 + "-----\n";
     }
 
-    /** Writes the stores of a member: a certificate of this authority, and trust in this or another authority. */
+    /** Writes the stores of a member: a certificate of this authority, and trust in this and another authority. */
     public ClusterTls certificates(Path directory, String owner, TestAuthority trusted) {
-        return new ClusterTls(
+        return certificates(
                 keystore(directory.resolve(owner + ".p12"), owner),
-                PASSWORD,
-                trusted.truststore(directory.resolve("trusted-by-" + owner + ".p12")),
-                PASSWORD);
+                write(directory.resolve("trusted-by-" + owner + ".p12"), store -> {
+                    store.setCertificateEntry("own", certificate);
+                    store.setCertificateEntry("authority", trusted.certificate);
+                }));
+    }
+
+    /** Reads the stores of a member. */
+    public static ClusterTls certificates(Path keystore, Path truststore) {
+        try {
+            return new ClusterTls(
+                    new CertificateSource.KeyStoreFile(keystore, PASSWORD),
+                    new TrustSource.TrustStoreFile(truststore, PASSWORD));
+        } catch (CertificateFileException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Writes a trust store with only this authority. */

@@ -41,6 +41,11 @@ final class WatchedFiles {
         taken = content;
     }
 
+    /** Replaces {@link #begin} for a caller that loads the files itself, right after this call. */
+    void markLoaded() {
+        taken = content();
+    }
+
     /** Loads the files if they have changed. Called by one thread only. */
     void look() {
         var content = content();

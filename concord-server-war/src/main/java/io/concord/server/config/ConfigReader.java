@@ -3,8 +3,10 @@ package io.concord.server.config;
 import io.concord.core.model.Limits;
 import io.concord.server.audit.AuditKind;
 import io.concord.server.audit.AuditSettings;
+import io.concord.server.certificates.ClusterTls;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -78,11 +80,13 @@ public final class ConfigReader {
         checkServerVariables();
         var discovery = new DiscoveryReader(values).read();
         var members = MemberList.read(values, nodeId, discovery);
+        var bootstrapFile = bootstrapFile();
         var node = new NodeConfig(
                 nodeId,
                 id(ConfigKey.CLUSTER_NAME),
                 members,
-                values.bool(ConfigKey.CLUSTER_BOOTSTRAP),
+                values.bool(ConfigKey.CLUSTER_BOOTSTRAP) || bootstrapFile.isPresent(),
+                bootstrapFile,
                 tls(nodeId, members, discovery),
                 new HttpsReader(values).read(),
                 dataDir(),
@@ -103,6 +107,19 @@ public final class ConfigReader {
             throw new InvalidConfigurationException(values.problems(), values.isTemporary());
         }
         return node;
+    }
+
+    /** A file in a directory that the server cannot enter is reported, because it may exist. */
+    private Optional<Path> bootstrapFile() {
+        var existing = values.file(ConfigKey.CLUSTER_BOOTSTRAP_FILE).filter(file -> !Files.notExists(file));
+        existing.filter(file ->
+                        !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || !Files.isWritable(file.getParent()))
+                .ifPresent(
+                        file -> values.problem(
+                                ConfigKey.CLUSTER_BOOTSTRAP_FILE,
+                                file.toString(),
+                                "it must be a regular file in a directory that the server can write to, because the node deletes it"));
+        return existing;
     }
 
     private LimitSettings limits() {

@@ -1,6 +1,7 @@
 package io.concord.server.config;
 
 import io.concord.server.audit.AuditSettings;
+import io.concord.server.certificates.ClusterTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param clusterName nodes with another cluster name are ignored
  * @param members all configured voters in the operator's order, with this node and its address
  * @param bootstrap whether a node with an empty data directory is a founding member; otherwise it joins as a learner
+ * @param bootstrapFile the file that switches {@code bootstrap} on until the node has a data directory; empty if it does not exist
  * @param tls protects the port between the members; empty only if this node's port is on loopback
  * @param https how the ports for clients are protected
  * @param dataDir absolute path of the directory for log, snapshots and vote
@@ -35,6 +37,7 @@ public record NodeConfig(
         String clusterName,
         List<Member> members,
         boolean bootstrap,
+        Optional<Path> bootstrapFile,
         Optional<ClusterTls> tls,
         HttpsSettings https,
         Path dataDir,

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,8 +41,35 @@ class ClusterTlsTest {
 
     @Test
     void matching_certificates_are_accepted() {
-        assertThat(read().tls())
-                .contains(new ClusterTls(KEYSTORE, TestAuthority.PASSWORD, TRUSTSTORE, TestAuthority.PASSWORD));
+        var tls = read().tls().orElseThrow();
+
+        assertThat(tls.own().files()).containsExactly(KEYSTORE);
+        assertThat(tls.trusted().file()).isEqualTo(TRUSTSTORE);
+    }
+
+    @Test
+    void pem_files_replace_both_stores_whose_passwords_may_stay() throws IOException {
+        var end = Instant.now().plusSeconds(3600).truncatedTo(ChronoUnit.SECONDS);
+        AUTHORITY.pem(WORK.resolve("tls.crt"), WORK.resolve("tls.key"), end);
+        properties.put(
+                "concord.cluster.tls.certificate", WORK.resolve("tls.crt").toString());
+        properties.put("concord.cluster.tls.key", WORK.resolve("tls.key").toString());
+        properties.remove("concord.cluster.tls.keystore");
+
+        assertThat(problems())
+                .satisfiesExactly(
+                        problem -> assertThat(problem)
+                                .startsWith("concord.cluster.tls.truststore is")
+                                .contains("either PKCS12 or PEM"),
+                        problem -> assertThat(problem).startsWith("concord.cluster.tls.authorities is not set"));
+
+        properties.remove("concord.cluster.tls.truststore");
+        var authorities = Files.writeString(WORK.resolve("ca.crt"), new TestAuthority("other").authority());
+        properties.put("concord.cluster.tls.authorities", authorities.toString());
+        assertThat(problems()).singleElement().asString().contains("would refuse its certificate");
+
+        Files.writeString(authorities, AUTHORITY.authority(), StandardOpenOption.APPEND);
+        assertThat(read().tls().orElseThrow().end()).isEqualTo(end);
     }
 
     @Test
@@ -49,7 +78,7 @@ class ClusterTlsTest {
         properties.remove("concord.cluster.tls.keystore-password");
         properties.put("concord.cluster.tls.keystore-password-file", file.toString());
 
-        assertThat(read().tls().orElseThrow().keystorePassword()).isEqualTo(TestAuthority.PASSWORD);
+        assertThat(read().tls()).isPresent();
 
         properties.put("concord.cluster.tls.keystore-password", TestAuthority.PASSWORD);
         assertThat(problems())
@@ -67,7 +96,7 @@ class ClusterTlsTest {
         properties.remove("concord.cluster.tls.keystore-password");
         properties.put("concord.cluster.tls.keystore-password-file", file.toString());
 
-        assertThat(read().tls().orElseThrow().keystorePassword()).isEqualTo(TestAuthority.PASSWORD);
+        assertThat(read().tls()).isPresent();
     }
 
     @Test
@@ -95,8 +124,9 @@ class ClusterTlsTest {
         assertThat(problems())
                 .containsExactly("concord.cluster.members puts this node at " + host
                         + ":7800, where other machines can reach it, but TLS between the members is not configured; set"
-                        + " concord.cluster.tls.keystore, concord.cluster.tls.keystore-password,"
-                        + " concord.cluster.tls.truststore, concord.cluster.tls.truststore-password,"
+                        + " concord.cluster.tls.certificate, concord.cluster.tls.key, concord.cluster.tls.authorities"
+                        + " (or concord.cluster.tls.keystore, concord.cluster.tls.keystore-password,"
+                        + " concord.cluster.tls.truststore, concord.cluster.tls.truststore-password),"
                         + " or use a loopback address");
     }
 

@@ -168,7 +168,7 @@ class DiscoveryTest {
                 .asString()
                 .startsWith(
                         "concord.cluster.host puts this node at 192.0.2.1:7800, where other machines can reach it, but TLS"
-                                + " between the members is not configured; set concord.cluster.tls.keystore");
+                                + " between the members is not configured; set concord.cluster.tls.certificate");
     }
 
     @ParameterizedTest

@@ -141,6 +141,7 @@ class NodeHealthTest {
                 List.of(new Member("n1", "localhost", 7800)),
                 true,
                 Optional.empty(),
+                Optional.empty(),
                 HttpsSettings.DEFAULT,
                 Path.of("data"),
                 AccessSettings.STANDARD,

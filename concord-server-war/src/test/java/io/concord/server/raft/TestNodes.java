@@ -1,8 +1,8 @@
 package io.concord.server.raft;
 
 import io.concord.server.audit.AuditSettings;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.config.AccessSettings;
-import io.concord.server.config.ClusterTls;
 import io.concord.server.config.ConsoleSettings;
 import io.concord.server.config.Discovery;
 import io.concord.server.config.HostPort;
@@ -187,6 +187,7 @@ public final class TestNodes {
                 config.clusterName(),
                 members,
                 bootstrap,
+                config.bootstrapFile(),
                 config.tls(),
                 config.https(),
                 config.dataDir(),
@@ -226,6 +227,7 @@ public final class TestNodes {
                 directory,
                 members,
                 true,
+                Optional.empty(),
                 certificates,
                 HttpsSettings.DEFAULT,
                 Path.of("target", directory, id).toAbsolutePath(),

@@ -15,6 +15,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -51,11 +52,25 @@ final class DataDirectory {
                     new DurableStorage.Origin(config.nodeId(), UUID.randomUUID(), config.bootstrap()),
                     DurableStorage.Options.DEFAULT.as(versions).timingSyncs(syncNanos));
             storage.reports().forEach(report -> LOG.log(Level.WARNING, report));
+            config.bootstrapFile().ifPresent(file -> deleteBootstrapFile(file, storage));
             return storage;
         } catch (StorageDamagedException e) {
             throw new NodeStartException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw unusable(disk.name(), e);
+        }
+    }
+
+    /** The storage now records whether this member is a founder. A later, empty data directory must not found a cluster. */
+    private static void deleteBootstrapFile(Path file, DurableStorage storage) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            storage.close();
+            throw new NodeStartException(
+                    "the node cannot delete " + file + " (concord.cluster.bootstrap-file), which would found an empty"
+                            + " cluster after the loss of all disks. Delete the file, and start the node again",
+                    e);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.concord.server.raft.stack;
 
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.config.HostPort;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.ConcordRaft;
@@ -17,7 +17,6 @@ import org.jgroups.JChannel;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TP;
 import org.jgroups.stack.ProtocolStack;
-import org.jgroups.util.TLSClientAuth;
 
 /**
  * Builds the JGroups channel to the other members from the stack file and the node's certificates, and joins them. Refuses a
@@ -186,17 +185,7 @@ public final class ClusterChannel {
      */
     private static void encrypt(TP transport, ClusterTls certificates) {
         if (transport instanceof TCP tcp) {
-            var tls = new BoundedTls();
-            tls.enabled(true)
-                    .setProtocols(new String[] {"TLSv1.3"})
-                    .setClientAuth(TLSClientAuth.NEED)
-                    .setKeystoreType("pkcs12")
-                    .setKeystorePath(certificates.keystore().toString())
-                    .setKeystorePassword(certificates.keystorePassword())
-                    .setTruststoreType("pkcs12")
-                    .setTruststorePath(certificates.truststore().toString())
-                    .setTruststorePassword(certificates.truststorePassword());
-            tcp.tls(tls);
+            tcp.tls(new BoundedTls(certificates));
         }
     }
 }

@@ -10,7 +10,7 @@ import io.concord.raft.storage.Disk;
 import io.concord.raft.storage.DurableStorage;
 import io.concord.raft.storage.FileDisk;
 import io.concord.server.TestWrites;
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.raft.requests.Formats;

@@ -7,8 +7,9 @@ import io.concord.core.model.KeyRange;
 import io.concord.core.model.Namespace;
 import io.concord.core.state.KeyspaceView;
 import io.concord.raft.storage.FakeDisk;
+import io.concord.server.TestAuthority;
 import io.concord.server.TestWrites;
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.service.Deadline;
@@ -65,11 +66,7 @@ final class NodeProcess {
 
     /** Returns further arguments, for a node with TLS. */
     static List<String> arguments(ClusterTls tls) {
-        return List.of(
-                tls.keystore().toString(),
-                tls.keystorePassword(),
-                tls.truststore().toString(),
-                tls.truststorePassword());
+        return List.of(tls.own().toString(), tls.trusted().file().toString());
     }
 
     public static void main(String[] arguments) throws IOException {
@@ -78,7 +75,7 @@ final class NodeProcess {
         System.setOut(System.err);
         var ports = Stream.of(arguments[1].split(",", -1)).map(Integer::valueOf).toList();
         var tls = arguments.length > 4
-                ? Optional.of(new ClusterTls(Path.of(arguments[4]), arguments[5], Path.of(arguments[6]), arguments[7]))
+                ? Optional.of(TestAuthority.certificates(Path.of(arguments[4]), Path.of(arguments[5])))
                 : Optional.<ClusterTls>empty();
         var config = TestNodes.config(arguments[0], ports, arguments[2], TestNodes.STACK, tls);
         var node = node(config, DiskKind.valueOf(arguments[3]));

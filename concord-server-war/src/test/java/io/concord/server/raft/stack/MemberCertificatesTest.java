@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.server.TestAuthority;
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.raft.node.NodeCluster;
@@ -98,6 +98,18 @@ class MemberCertificatesTest {
                     .allMatch(channel -> channel.getView().size() == 1);
         });
         assertThat(received).isEmpty();
+    }
+
+    @Test
+    void a_running_member_takes_the_files_of_a_new_authority() throws Exception {
+        var tls = certificates(OURS, "n1");
+        var member = connect("n1", Optional.of(tls));
+
+        THEIRS.certificates(WORK.resolve("certificates"), "n1", THEIRS);
+        tls.reload();
+        connect("n2", Optional.of(THEIRS.certificates(WORK.resolve("certificates"), "n2", THEIRS)));
+
+        await().atMost(TIMEOUT).until(() -> member.getView().size() == 2);
     }
 
     @ParameterizedTest

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.concord.server.TestAuthority;
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.raft.NodeStartException;
 import io.concord.server.raft.TestNodes;
 import java.io.IOException;
@@ -24,11 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StackSafetyTest {
     private static final Path WORK = Path.of("target/stack-safety-test").toAbsolutePath();
     private static final TestAuthority AUTHORITY = new TestAuthority("cluster");
-    private static final ClusterTls CERTIFICATES = new ClusterTls(
-            AUTHORITY.keystore(WORK.resolve("n1.p12"), "n1"),
-            TestAuthority.PASSWORD,
-            AUTHORITY.truststore(WORK.resolve("authority.p12")),
-            TestAuthority.PASSWORD);
+    private static final ClusterTls CERTIFICATES = AUTHORITY.certificates(WORK, "n1", AUTHORITY);
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ELSEWHERE = "192.0.2.1";
 

@@ -1,6 +1,6 @@
 package io.concord.server.raft.stack;
 
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.ClusterTls;
 import java.util.Optional;
 
 /**

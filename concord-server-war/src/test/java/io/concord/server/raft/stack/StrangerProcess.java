@@ -10,7 +10,7 @@ import io.concord.raft.consensus.Envelope;
 import io.concord.raft.consensus.EnvelopeCodec;
 import io.concord.raft.consensus.Message;
 import io.concord.server.TestAuthority;
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.raft.ConcordRaft;
 import io.concord.server.raft.ConsensusHeader;
@@ -92,8 +92,8 @@ final class StrangerProcess {
                             basic,
                             certificates.stream()
                                     .flatMap(tls -> Stream.of(
-                                            tls.keystore().toString(),
-                                            tls.truststore().toString())))
+                                            tls.own().toString(),
+                                            tls.trusted().file().toString())))
                     .toList();
         }
 
@@ -107,11 +107,8 @@ final class StrangerProcess {
                     Long.parseLong(arguments.get(3)),
                     arguments.size() == 4
                             ? Optional.empty()
-                            : Optional.of(new ClusterTls(
-                                    Path.of(arguments.get(4)),
-                                    TestAuthority.PASSWORD,
-                                    Path.of(arguments.get(5)),
-                                    TestAuthority.PASSWORD)));
+                            : Optional.of(
+                                    TestAuthority.certificates(Path.of(arguments.get(4)), Path.of(arguments.get(5)))));
         }
 
         List<Integer> memberPorts() {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.concord.core.model.Key;
 import io.concord.core.model.Namespace;
 import io.concord.server.TestAuthority;
-import io.concord.server.config.ClusterTls;
+import io.concord.server.certificates.ClusterTls;
 import io.concord.server.raft.MemberTcp;
 import io.concord.server.raft.TestNodes;
 import io.concord.server.raft.node.NodeCluster;
