@@ -13,6 +13,7 @@ import io.concord.cli.flags.FlagCommand;
 import io.concord.cli.history.DiffCommand;
 import io.concord.cli.history.HistoryCommand;
 import io.concord.cli.history.UndoCommand;
+import io.concord.cli.init.InitCommand;
 import io.concord.cli.leases.LeaseCommand;
 import io.concord.cli.locks.ElectCommand;
 import io.concord.cli.locks.Launcher;
@@ -194,6 +195,7 @@ public final class Concord extends CommandGroup {
         commands.put("snapshot", SnapshotCommand::new);
         commands.put("upgrade", UpgradeCommand::new);
         commands.put("dev", () -> DevCommand.line(home));
+        commands.put("init", () -> new InitCommand(home));
         commands.put("server", ServerCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put(GENERATE_COMPLETION, GenerateCompletion::new);

@@ -33,6 +33,7 @@ class FileOptionsTest {
             "backup create --dir FILE ACCESS",
             "backup list --dir FILE",
             "backup salvage FILE --dir target/salvaged",
+            "init n1 --dir FILE",
             "dev status --data FILE");
 
     @RegisterExtension

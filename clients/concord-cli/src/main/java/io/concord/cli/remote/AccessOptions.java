@@ -98,6 +98,15 @@ public final class AccessOptions {
      * @throws CommandFailure if there is no endpoint, a value is invalid, or a file cannot be read
      */
     public Access access() {
+        return complete(Optional.empty());
+    }
+
+    /** Returns {@link #access} with this token. The configured token is not read, so its file may be missing or empty. */
+    public Access accessWith(String ownToken) {
+        return complete(Optional.of(ownToken));
+    }
+
+    private Access complete(Optional<String> ownToken) {
         var profiles = ProfileFile.at(environment, files);
         var named = Optional.ofNullable(profile).or(() -> Optional.ofNullable(environment.get("CONCORD_PROFILE")));
         var ofProfile =
@@ -112,13 +121,13 @@ public final class AccessOptions {
         var trusted = named.isPresent() || isOwn(found, ofProfile) ? sources : List.of(options(), variables);
         return new Access(
                 found,
-                trusted.stream()
+                ownToken.or(() -> trusted.stream()
                         .flatMap(
                                 source -> source
                                         .token(files)
                                         .or(() -> source.equals(variables) ? providerToken() : Optional.empty())
                                         .stream())
-                        .findFirst(),
+                        .findFirst()),
                 first(sources, "ca-file").map(Path::of).map(files::certificates),
                 timeout);
     }

@@ -21,6 +21,9 @@ import java.util.TreeSet;
 record ProfileFile(Path file, Properties values) {
     private static final Set<String> KEYS = Set.of("endpoints", "token", "token-file", "ca-file");
 
+    /** Begins a path in the directory of the profiles, so that the directory can be moved. */
+    private static final String OWN_DIRECTORY = "${profiles.dir}/";
+
     static ProfileFile at(Map<String, String> environment, AccessFiles files) {
         var given = Optional.ofNullable(environment.get("CONCORD_PROFILES")).map(Path::of);
         var file = given.orElseGet(() -> standard(environment));
@@ -60,10 +63,16 @@ record ProfileFile(Path file, Properties values) {
         for (var key : KEYS) {
             var value = values.getProperty(profile + "." + key);
             if (value != null) {
-                found.put(key, value.strip());
+                found.put(key, key.endsWith("-file") ? path(value.strip()) : value.strip());
             }
         }
         return found;
+    }
+
+    private String path(String text) {
+        return text.startsWith(OWN_DIRECTORY)
+                ? file.resolveSibling(text.substring(OWN_DIRECTORY.length())).toString()
+                : text;
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.concord.cli.tokens;
 
-import io.concord.cli.remote.Access;
 import io.concord.cli.remote.ChangeCommand;
 import io.concord.cli.remote.RemoteCluster;
 import io.concord.cli.rules.GrantText;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -88,14 +86,9 @@ final class CreateTokenCommand extends ChangeCommand {
     }
 
     private RemoteCluster remote() {
-        var given = access().access();
         return new RemoteCluster(
                 secretFile == null
-                        ? given
-                        : new Access(
-                                given.endpoints(),
-                                Optional.of(SecretProof.of(input(secretFile), cluster, Instant.now())),
-                                given.authorities(),
-                                given.timeout()));
+                        ? access().access()
+                        : access().accessWith(SecretProof.of(input(secretFile), cluster, Instant.now())));
     }
 }

@@ -7,12 +7,13 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -26,6 +27,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /** Creates X.509 certificates with EC keys on P-256: one for an authority, and those of members, which the authority signs. */
 record CertificateMaker(Clock clock) {
@@ -41,7 +43,15 @@ record CertificateMaker(Clock clock) {
 
     /** Creates an authority that can sign certificates of members, but not of other authorities. */
     IssuedCertificate authority(String clusterName) {
-        var own = new Party(new X500Principal("CN=Authority of the Concord cluster " + clusterName), newKeys());
+        return selfSigned(new Party(new X500Principal("CN=Authority of the Concord cluster " + clusterName), newKeys()));
+    }
+
+    /** Creates a new certificate with the name and the key of an authority. */
+    IssuedCertificate extended(IssuedCertificate authority) {
+        return selfSigned(Party.of(authority));
+    }
+
+    private IssuedCertificate selfSigned(Party own) {
         return make(own, own, clock.instant().plus(AUTHORITY_VALIDITY), (builder, utilities) -> {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
@@ -53,24 +63,29 @@ record CertificateMaker(Clock clock) {
     }
 
     /** Creates a member's certificate for client and server. It expires with the authority's certificate at the latest. */
-    IssuedCertificate member(IssuedCertificate authority, String nodeId) {
-        var signer = authority.certificate();
-        var issuer = new Party(signer.getSubjectX500Principal(), new KeyPair(signer.getPublicKey(), authority.key()));
+    IssuedCertificate member(IssuedCertificate authority, String nodeId, List<String> hosts) {
+        var issuer = Party.of(authority);
         var subject = new Party(new X500Principal("CN=" + nodeId), newKeys());
-        var end = earlier(clock.instant().plus(MEMBER_VALIDITY), end(signer));
+        var end = earlier(clock.instant().plus(MEMBER_VALIDITY), authority.end());
         return make(issuer, subject, end, (builder, utilities) -> {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
                 KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
             }));
-            builder.addExtension(Extension.subjectAlternativeName, false, names(nodeId));
+            builder.addExtension(Extension.subjectAlternativeName, false, names(hosts));
+            // The identifier has no serial number, so that it also fits an extended authority.
             builder.addExtension(
-                    Extension.authorityKeyIdentifier, false, utilities.createAuthorityKeyIdentifier(signer));
+                    Extension.authorityKeyIdentifier, false, utilities.createAuthorityKeyIdentifier(issuer.keys().getPublic()));
         });
     }
 
-    private record Party(X500Principal name, KeyPair keys) {}
+    private record Party(X500Principal name, KeyPair keys) {
+        static Party of(IssuedCertificate issued) {
+            var certificate = issued.certificate();
+            return new Party(certificate.getSubjectX500Principal(), new KeyPair(certificate.getPublicKey(), issued.key()));
+        }
+    }
 
     private interface Extensions {
         void addTo(JcaX509v3CertificateBuilder builder, JcaX509ExtensionUtils utilities)
@@ -99,12 +114,11 @@ record CertificateMaker(Clock clock) {
         }
     }
 
-    private static GeneralNames names(String nodeId) {
-        return new GeneralNames(new GeneralName[] {
-            new GeneralName(GeneralName.dNSName, "localhost"),
-            new GeneralName(GeneralName.dNSName, nodeId),
-            new GeneralName(GeneralName.iPAddress, "127.0.0.1")
-        });
+    private static GeneralNames names(List<String> hosts) {
+        return new GeneralNames(Stream.concat(hosts.stream(), Stream.of("localhost", "127.0.0.1"))
+                .distinct()
+                .map(host -> new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                .toArray(GeneralName[]::new));
     }
 
     private KeyPair newKeys() {
@@ -119,11 +133,5 @@ record CertificateMaker(Clock clock) {
 
     private static Instant earlier(Instant one, Instant other) {
         return one.isBefore(other) ? one : other;
-    }
-
-    // Justification: the JDK returns the end of a certificate as a java.util.Date.
-    @SuppressWarnings("JavaUtilDate")
-    private static Instant end(X509Certificate certificate) {
-        return certificate.getNotAfter().toInstant();
     }
 }

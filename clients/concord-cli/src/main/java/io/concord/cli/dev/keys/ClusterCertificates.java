@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The certificates of a local cluster: an authority of its own, and one certificate for each node. Missing ones are created, also
@@ -30,7 +31,7 @@ public record ClusterCertificates(Path directory, String clusterName, Clock cloc
         }
         var keystore = new CertificateStore(directory.resolve(nodeId + ".p12"), password);
         if (keystore.own().filter(own -> isGood(own, authority)).isEmpty()) {
-            keystore.writeOwn(new CertificateMaker(clock).member(authority, nodeId), authority.certificate());
+            keystore.writeOwn(new CertificateMaker(clock).member(authority, nodeId, List.of(nodeId)), authority.certificate());
         }
         return new MemberCredentials(keystore.file(), truststore.file(), passwordFile());
     }

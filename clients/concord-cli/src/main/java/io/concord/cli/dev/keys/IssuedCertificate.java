@@ -24,9 +24,13 @@ record IssuedCertificate(PrivateKey key, X509Certificate certificate) {
     }
 
     /** Returns whether the certificate is still valid after this time has passed. */
+    boolean isValidFor(Duration time, Instant now) {
+        return end().isAfter(now.plus(time));
+    }
+
     // Justification: the JDK returns the end of a certificate as a java.util.Date.
     @SuppressWarnings("JavaUtilDate")
-    boolean isValidFor(Duration time, Instant now) {
-        return certificate.getNotAfter().toInstant().isAfter(now.plus(time));
+    Instant end() {
+        return certificate.getNotAfter().toInstant();
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The keys of a cluster on this machine: the certificates of its members, and the tokens that it trusts. Only the owner of the data
- * directory can read them.
+ * The certificates of members, for {@code concord dev} and {@code concord init}, and the tokens that a local cluster trusts. Only
+ * the owner of their directory can read the keys.
  */
 @NullMarked
 package io.concord.cli.dev.keys;

@@ -1,0 +1,100 @@
+package io.concord.cli.init;
+
+import io.concord.cli.console.CommandFailure;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The texts of the files with settings. They contain no path of this machine, so the folders can be moved. */
+final class Templates {
+    private Templates() {}
+
+    static String environment(Cluster cluster, Member member) {
+        var text = """
+                # Settings of this member. Write KEY=value without quotes, so that systemd, containers and 'concord server' read the same.
+                CONCORD_NODE_ID=%s
+                CONCORD_CLUSTER_MEMBERS=%s
+                CONCORD_HTTPS_HOST=%s
+                CONCORD_HTTPS_PORT=%s
+                CONCORD_HTTP_PORT=%s
+
+                # systemd and containers have this folder at /etc/concord. 'concord server FOLDER' reads that path as FOLDER.
+                CONCORD_CLUSTER_BOOTSTRAP_FILE=/etc/concord/founding/bootstrap
+                CONCORD_CLUSTER_TLS_CERTIFICATE=/etc/concord/tls.crt
+                CONCORD_CLUSTER_TLS_KEY=/etc/concord/tls.key
+                CONCORD_CLUSTER_TLS_AUTHORITIES=/etc/concord/ca.crt
+                CONCORD_HTTPS_CERTIFICATE=/etc/concord/tls.crt
+                CONCORD_HTTPS_KEY=/etc/concord/tls.key
+                CONCORD_TOKENS_SECRET_FILE=/etc/concord/tokens.secret
+                """.formatted(
+                        member.id(),
+                        cluster.peerAddresses(),
+                        member.host().isLoopback() ? member.host().name() : "*",
+                        cluster.isCompose() ? Member.HTTPS_PORT : member.httpsPort(),
+                        member.httpPort());
+        return cluster.isCompose()
+                ? text
+                : text + "\n# Heap size. In a container, delete this setting: the heap then follows the limit of memory.\nJVM_ARGS=-Xmx1g\n";
+    }
+
+    /** The start script {@code concord-server} checks the time. */
+    static String bootstrap(Instant end) {
+        return """
+                # While this file exists, a member without data founds a new, empty cluster. The member then deletes the file.
+                # After the time below, such a member refuses to start, because this file may be an old copy.
+                valid-until=%s
+                """.formatted(end.truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    static String profile(Cluster cluster) {
+        return """
+                # The command line reads this file if CONCORD_PROFILES names it, or as ~/.config/concord/profiles.properties.
+                default.endpoints=%s
+                default.ca-file=${profiles.dir}/ca.crt
+                """.formatted(cluster.endpoints());
+    }
+
+    /** Returns a compose file without services. Its project has the name that compose would derive from the directory. */
+    static String compose(String directoryName, String image) throws IOException {
+        var project = directoryName.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", "");
+        try (var in = Objects.requireNonNull(Templates.class.getResourceAsStream("compose.yaml"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("@PROJECT@", project.isEmpty() ? "concord-cluster" : project)
+                    .replace("@IMAGE@", image);
+        }
+    }
+
+    /** Inserts the services and volumes of members into a compose file, and keeps all its lines. */
+    static String withServices(String compose, List<Member> members) {
+        var withServices = insert(compose, "services:", members, member -> """
+                  "%1$s":
+                    <<: *member
+                    env_file: ./%1$s/concord.env
+                    ports: ["127.0.0.1:%2$s:9443"]
+                    volumes:
+                      - ./%1$s:/etc/concord:ro
+                      - ./%1$s/founding:/etc/concord/founding
+                      - %1$s-data:/concord/data
+                      - %1$s-run:/concord/run
+                """.formatted(member.id(), member.httpsPort()));
+        return insert(withServices, "volumes:", members, member -> "  " + member.id() + "-data:\n  " + member.id() + "-run:\n");
+    }
+
+    private static String insert(String compose, String heading, List<Member> members, Function<Member, String> lines) {
+        var found = Pattern.compile("(?m)^" + heading + "\\R").matcher(compose);
+        if (!found.find()) {
+            throw CommandFailure.local(
+                    "compose.yaml has no line '" + heading + "', below which a new member belongs. Restore that line");
+        }
+        return compose.substring(0, found.end())
+                + members.stream().map(lines).collect(Collectors.joining())
+                + compose.substring(found.end());
+    }
+}
