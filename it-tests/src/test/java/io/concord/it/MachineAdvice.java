@@ -68,11 +68,11 @@ final class MachineAdvice {
                 .replace(" KEY", " greeting")
                 .replace(" NAME", " localhost")
                 .replace(" COMMAND", " true");
-        shell.run("export CURL_CA_BUNDLE=/etc/concord/ca.pem");
+        shell.run("export CURL_CA_BUNDLE=/etc/concord/ca.crt");
         shell.run("CONCORD_TOKEN=" + token);
         shell.run("N=https://127.0.0.1:" + node.httpsPort());
         shell.run("NODE=https://127.0.0.1:" + node.httpsPort());
-        shell.run("CA=/etc/concord/ca.pem");
+        shell.run("CA=/etc/concord/ca.crt");
         shell.run("T=" + token);
         for (var block : Runbook.of("docs/operations/troubleshooting.md").blocks("Troubleshooting")) {
             for (var line : block) {

@@ -60,6 +60,7 @@ class MachinesRunbookIT {
         programs.program(
                 "useradd",
                 arguments -> assertThat(arguments).startsWith("--system").endsWith("concord"));
+        programs.program("chown", arguments -> assertThat(arguments).startsWith("-R", "concord"));
         programs.program("mail");
         programs.program("journalctl", arguments -> assertThat(arguments).endsWith("-u", "concord"));
         programs.program("iostat", arguments -> assertThat(arguments).endsWith("-x", "5"));
@@ -84,6 +85,32 @@ class MachinesRunbookIT {
     void stop_machines_and_programs() {
         machines.values().forEach(SystemdMachine::close);
         programs.close();
+    }
+
+    @Test
+    void the_unit_runs_a_folder_of_init_and_its_renewed_certificate() throws Exception {
+        current = "n1";
+        var machine = machine(current);
+        var own = Files.createDirectories(root.resolve("operator"));
+        Files.createSymbolicLink(own.resolve("bin"), machine.path("/opt/concord/bin"));
+        var operator = shell(own).replace("n1=host1 n2=host2 n3=host3", InitIT.argument(machine.node()));
+        var onMember = machine.shell(shell(own.resolve("concord-cluster")));
+        var steps = page.blocks("Install");
+        on(current, steps.get(0));
+        on(current, steps.get(1));
+
+        operator.run(page.block("Create the folders"));
+        onMember.run(steps.get(2));
+        machine.configure(Map.of("JAVA_HOME", System.getProperty("java.home"), "JVM_ARGS", ServerProcess.JVM_ARGS));
+        onMember.run(steps.get(3));
+        InitIT.awaitReady(machine.node());
+        operator.run(page.block("The first token"));
+        var renewal = Runbook.of("docs/operations/cluster-tls.md").blocks("Change them");
+        operator.run(renewal.get(0));
+        onMember.run(renewal.get(1));
+
+        assertThat(machine.path("/etc/concord/founding")).isEmptyDirectory();
+        InitIT.awaitServed(operator, machine.node(), own.resolve("concord-cluster/n1"));
     }
 
     @Test
@@ -127,7 +154,7 @@ class MachinesRunbookIT {
      * the files that an operator would carry from one machine to another.
      */
     private void makeCertificates() throws IOException {
-        var steps = Runbook.of("docs/operations/cluster-tls.md").blocks("Make them");
+        var steps = Runbook.of("docs/operations/cluster-tls.md").blocks("Key stores");
         var authority = Files.createDirectories(root.resolve("authority"));
         shell(authority).run(steps.get(0));
         for (var id : IDS) {
@@ -150,7 +177,7 @@ class MachinesRunbookIT {
         var shell = machine.shell(shell(Clusters.projectHome()));
         shell.run(steps.get(0));
         shell.run(steps.get(1));
-        shell.run(steps.get(2));
+        shell.run(page.block("With key stores and an identity provider"));
         assertOthersMayRead(machine.path("/opt/concord"));
         for (var password : List.of("keystore-password", "truststore-password")) {
             Files.writeString(machine.path("/etc/concord").resolve(password), OperatorShell.PASSWORD);
@@ -218,7 +245,7 @@ class MachinesRunbookIT {
         Files.writeString(machine.path(ADMIN), token);
         Files.writeString(machine.path("/etc/concord/token"), token);
         Files.writeString(machine.path("/etc/concord/backup.token"), token);
-        Files.writeString(machine.path("/etc/concord/ca.pem"), forClients.authority());
+        Files.writeString(machine.path("/etc/concord/ca.crt"), forClients.authority());
         keepPrivate(machine.path("/etc/concord"));
         var shell = shell(Clusters.projectHome());
         for (var id : IDS) {
@@ -282,10 +309,7 @@ class MachinesRunbookIT {
         await().atMost(Clusters.START_TIMEOUT)
                 .until(() -> operator.tryOut("bin/concord status").exitCode() == 0);
         for (var id : IDS) {
-            on(id, steps.get(2));
-            assertThat(machine(id).path("/etc/concord/concord.env"))
-                    .content()
-                    .contains("\nCONCORD_CLUSTER_BOOTSTRAP=false\n");
+            assertThat(machine(id).path("/etc/concord/founding")).isEmptyDirectory();
         }
     }
 

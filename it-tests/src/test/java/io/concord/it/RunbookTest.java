@@ -19,7 +19,7 @@ class RunbookTest {
             Map.entry(
                     "docs/configuration/spring-configuration.md",
                     Map.of("Move from Spring Cloud Config Server", ConfigServerImportTest.class)),
-            Map.entry("docs/operations/cluster-tls.md", Map.of("Make them", MachinesRunbookIT.class)),
+            Map.entry("docs/operations/cluster-tls.md", Map.of("Change them", MachinesRunbookIT.class, "Key stores", MachinesRunbookIT.class)),
             Map.entry(
                     "docs/reference/command-line.md",
                     Map.of("How a command ends", MachinesRunbookIT.class, "For programs", MachinesRunbookIT.class)),
@@ -32,7 +32,11 @@ class RunbookTest {
                             "Create the cluster again", MachinesRunbookIT.class,
                             "Upgrade, and restart", MachinesRunbookIT.class,
                             "Install", MachinesRunbookIT.class,
-                            "The archive", ArchiveIT.class,
+                            "Create the folders", MachinesRunbookIT.class,
+"The first token", MachinesRunbookIT.class,
+"With key stores and an identity provider", MachinesRunbookIT.class,
+"Grow", InitIT.class,
+"The archive", ArchiveIT.class,
                             "One node", ArchiveIT.class)),
             Map.entry("docs/operations/existing-liberty-server.md", Map.of("Install", OwnLibertyIT.class)),
             Map.entry(
@@ -75,7 +79,7 @@ class RunbookTest {
 
     @Test
     void blocks_are_found_by_their_heading_and_continued_lines_are_joined() throws IOException {
-        var made = Runbook.of("docs/operations/cluster-tls.md").blocks("Make them");
+        var made = Runbook.of("docs/operations/cluster-tls.md").blocks("Key stores");
 
         assertThat(made).hasSize(4);
         assertThat(made.get(0)).hasSize(3).allMatch(line -> line.startsWith("keytool "));

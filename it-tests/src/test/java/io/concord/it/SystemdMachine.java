@@ -126,7 +126,7 @@ final class SystemdMachine implements AutoCloseable {
             switch (setting.group(1)) {
                 case "LoadCredential" -> {
                     var named = value.split(":", 2);
-                    Files.writeString(credentials.resolve(named[0]), Files.readString(path(named[1])));
+                    Files.writeString(credentials.resolve(named[0]), credential(named[0], path(named[1])));
                 }
                 case "Environment" -> {
                     var named = value.replace("%d", credentials.toString()).split("=", 2);
@@ -140,6 +140,12 @@ final class SystemdMachine implements AutoCloseable {
                 .results()
                 .forEach(variable -> variables.put(variable.group(1), here(variable.group(2))));
         return variables;
+    }
+
+    /** A missing file is an error, unless the unit sets a value for the credential. */
+    private String credential(String name, Path file) throws IOException {
+        var fallback = Pattern.compile("(?m)^SetCredential=" + name + ":(.+)$").matcher(Files.readString(path(UNIT)));
+        return !Files.exists(file) && fallback.find() ? fallback.group(1) : Files.readString(file);
     }
 
     private String here(String value) {
