@@ -45,6 +45,21 @@ class StartScriptTest {
     }
 
     @Test
+    void an_expired_bootstrap_file_stops_only_a_node_without_data() throws Exception {
+        var file = directory.resolve("bootstrap");
+        var variables = Map.of("CONCORD_CLUSTER_BOOTSTRAP_FILE", file.toString(), "CONCORD_DATA_DIR", directory.toString());
+
+        Files.writeString(file, "");
+        assertThat(run(variables).exitCode()).isZero();
+        Files.writeString(file, "valid-until=2999-01-01T00:00:00Z\n");
+        assertThat(run(variables).exitCode()).isZero();
+        Files.writeString(file, "valid-until=2020-01-01T00:00:00Z\n");
+        assertThat(run(variables).exitCode()).isEqualTo(78);
+        Files.createFile(Files.createDirectory(directory.resolve("raft")).resolve("log"));
+        assertThat(run(variables).exitCode()).isZero();
+    }
+
+    @Test
     void a_missing_password_file_is_a_configuration_error() throws Exception {
         var ended = run(Map.of("CONCORD_CLUSTER_TLS_KEYSTORE_PASSWORD_FILE", "/no/such/file"));
 

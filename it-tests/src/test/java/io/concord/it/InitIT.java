@@ -118,7 +118,8 @@ class InitIT {
 
     private void start(NodeLayout node, String command) throws IOException {
         Files.writeString(folder(node).resolve("concord.env"), "JVM_ARGS=" + ServerProcess.JVM_ARGS + "\n", StandardOpenOption.APPEND);
-        var environment = Map.of("JAVA_HOME", System.getProperty("java.home"));
+        // After the printed steps, the operator's shell has the variables of the command line.
+        var environment = Map.of("JAVA_HOME", System.getProperty("java.home"), "CONCORD_PROFILE", "default", "CONCORD_PROFILES", "profiles.properties", "CONCORD_TOKEN_FILE", "admin.token");
         servers.add(ServerProcess.start(node.id(), "sh", root, console(node), environment, "-c", "exec " + command));
     }
 

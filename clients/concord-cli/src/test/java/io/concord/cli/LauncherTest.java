@@ -51,6 +51,21 @@ class LauncherTest {
     }
 
     @Test
+    void the_server_gets_the_settings_of_a_folder_as_text_and_with_its_path() throws Exception {
+        script(launcher().resolveSibling("concord-server"), "/usr/bin/env");
+        var folder = Files.createDirectory(temporary.toRealPath().resolve("n1"));
+        var settings = folder.resolve("concord.env");
+        var command = "server " + folder;
+
+        assertThat(run(Map.of(), launcher(), command).text()).contains("cannot read " + settings);
+        Files.writeString(settings, "# Comment\n\nKEY=/etc/concord/tls.key\r\nTEXT=$HOME * a=b");
+        assertThat(run(Map.of(), launcher(), command).text())
+                .contains("KEY=" + folder + "/tls.key\n", "TEXT=$HOME * a=b", "CONCORD_DATA_DIR=" + folder + "/data");
+        Files.writeString(settings, "\nconcord.node.id=n1\n");
+        assertThat(run(Map.of(), launcher(), command).text()).contains("line 2 of " + settings);
+    }
+
+    @Test
     void a_wrong_java_home_is_reported() throws Exception {
         Ended ended = run(Map.of("JAVA_HOME", "/nowhere"), launcher());
 

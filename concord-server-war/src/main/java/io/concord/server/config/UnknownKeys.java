@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class UnknownKeys {
     /** Variables of the command line and the client, which may be set in the shell that starts a server. */
     private static final Set<String> CLIENT_VARIABLES =
-            Set.of("CONCORD_ENDPOINTS", "CONCORD_TOKEN", "CONCORD_HOME", "CONCORD_DEBUG");
+            Set.of("CONCORD_ENDPOINTS", "CONCORD_TOKEN", "CONCORD_TOKEN_FILE", "CONCORD_CA_FILE", "CONCORD_PROFILE", "CONCORD_PROFILES", "CONCORD_HOME", "CONCORD_DEBUG");
 
     /** Settings of the client and of the source for MicroProfile Config, which another application of the server may use. */
     private static final List<String> LIBRARY_PREFIXES =
