@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.OutageSource;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -51,11 +52,10 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
     private static final System.Logger LOG = System.getLogger(ConcordCacheManager.class.getName());
 
     private final ConcordCacheManagerBuilder given;
-    private final Outage outage =
-            new Outage(() -> getCacheManager().unwrap(ConcordCaches.class).pingAsync());
     private final ConcurrentHashMap<String, ConcordSpringCache> opened = new ConcurrentHashMap<>();
     private final List<Consumer<ConcordSpringCache>> creationListeners = new CopyOnWriteArrayList<>();
     private @Nullable ClientManager client;
+    private @Nullable Outage outage;
     private @Nullable BeanFactory beans;
     private String beanName = "";
     private Runnable leaveContext = () -> {};
@@ -105,6 +105,13 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             client = open;
         }
         return open;
+    }
+
+    private synchronized Outage outage() {
+        if (outage == null) {
+            outage = OutageSource.of(getCacheManager().unwrap(ConcordCaches.class));
+        }
+        return outage;
     }
 
     @Override
@@ -182,7 +189,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
                         new MethodCache(
                                 client().cache(name, given.settings(name), given.hasStatistics()),
                                 given.settings(name),
-                                outage,
+                                outage(),
                                 given.hooksOf(name)),
                         given.continuations()));
     }

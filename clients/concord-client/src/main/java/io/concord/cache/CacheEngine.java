@@ -53,7 +53,7 @@ public final class CacheEngine {
 
     /** Returns the entrance for one adapter. The steps of {@code background} must run on the threads of the manager. */
     public CachedResults results(ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies) {
-        return results(policy, background, copies, settings.current());
+        return results(policy, background, copies, settings.ofLocalValues());
     }
 
     /** Returns the entrance for an adapter that applies some of the cache's settings itself. */

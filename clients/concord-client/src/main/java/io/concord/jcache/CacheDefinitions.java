@@ -97,6 +97,9 @@ final class CacheDefinitions {
     private <K, V> Definition<K, V> define(
             String name, MutableConfiguration<K, V> configuration, ForeignSettings own, boolean hasTypes) {
         var settings = own.or(environment.file().switches());
+        if (environment.caches().enablesStatistics()) {
+            configuration.setStatisticsEnabled(true);
+        }
         settings.statistics().ifPresent(configuration::setStatisticsEnabled);
         settings.management().ifPresent(configuration::setManagementEnabled);
         settings.byReference()
@@ -122,7 +125,7 @@ final class CacheDefinitions {
     /** Returns whether the cache has local values. Warns once if the application has not chosen. */
     private boolean allowsReferences(String name) {
         var choice = environment.caches().values();
-        var values = CachePatterns.find(choice.ofCaches(), name).or(choice::ofAll);
+        var values = CachePatterns.find(choice.ofCaches(), name).or(environment.caches()::defaultValues);
         if (values.isEmpty() && !warnedOfSharing.getAndSet(true)) {
             LOG.log(
                     Level.WARNING,

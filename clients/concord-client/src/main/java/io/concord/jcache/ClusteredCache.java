@@ -322,6 +322,9 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         open.lifeCycle().requireOpen();
         var untyped = (OpenCache<Object, Object>) open;
         var results = engine.results(policy, new Call<>(untyped.wiring(), open.steps()::execute), untyped.local());
+        if (open.settings().lacksChoice()) {
+            manager.suggestPreset(getName());
+        }
         var listeners = open.configuration().copy().getCacheEntryListenerConfigurations();
         if (engine.hasLocalValues() && listeners.iterator().hasNext()) {
             System.getLogger(CacheEngine.class.getName())

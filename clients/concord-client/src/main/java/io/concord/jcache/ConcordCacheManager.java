@@ -1,5 +1,8 @@
 package io.concord.jcache;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.concord.settings.LocalPreset;
+import io.concord.cache.internal.OutageSource;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.WaitLimit;
 import io.concord.cache.local.LocalCaches;
@@ -55,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Creating a cache does not wait for the cluster, so the first operation finds a missing permission. Only a cache with
  * listeners in its configuration waits for its watch.
  */
-final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, Suspendable {
+final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, Suspendable, OutageSource {
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final EvictionRetries evictionRetries = new EvictionRetries();
@@ -80,6 +83,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     /** The open caches of {@code cache-names} whose first caller has named no types. Later callers may name any types. */
     private final Set<ClusteredCache<?, ?>> untyped = ConcurrentHashMap.newKeySet();
 
+    private final AtomicBoolean hasSuggestedPreset = new AtomicBoolean();
     private volatile boolean closed;
     private volatile Optional<Reporter> reporter = Optional.empty();
 
@@ -103,6 +107,30 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         }
         this.factory =
                 new CacheFactory(this, environment, threads, new Borrower(environment.connection(), threads.timer()));
+    }
+
+    /** With the preset, a manager that finds no cluster begins in an outage, so that no call waits for a timeout. */
+    void checkCluster() {
+        if (environment.caches().hasPreset() && environment.connection() instanceof HttpStoreConnection http) {
+            http.checkCluster().ifPresent(absent -> outage.began("", absent));
+        }
+    }
+
+    /** With the preset, all adapters share the result of {@link #checkCluster}, and its one line in the application log. */
+    @Override
+    public Outage outageForAdapter() {
+        return environment.caches().hasPreset() ? outage : new Outage(this::pingAsync);
+    }
+
+    void suggestPreset(String cache) {
+        if (!hasSuggestedPreset.getAndSet(true)) {
+            System.getLogger(LocalPreset.class.getName())
+                    .log(
+                            System.Logger.Level.INFO,
+                            "Concord keeps the values of cache '" + cache + "' in the cluster, so each hit is a request."
+                                    + " For hits from local memory, set concord.cache.preset=local (without Spring Boot:"
+                                    + " concord.client.preset=local). The value none keeps shared values without this hint.");
+        }
     }
 
     @Override
@@ -294,11 +322,12 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     @Override
     public CompletionStage<?> prepareForTransactions() {
-        return localCaches
+        var prepared = localCaches
                 .locate()
                 .thenCombine(
                         localCaches.stamps().fetch().handle((done, failure) -> true),
                         (located, fetched) -> localCaches.stamps().now());
+        return outage.isPresent() ? CompletableFuture.completedFuture(false) : prepared;
     }
 
     @Override
@@ -307,6 +336,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
                 caches.values().stream().map(cache -> cache.open().settings()).toList();
         return open.stream().noneMatch(SetupResolver::needsCluster)
                 && (open.stream().anyMatch(SetupResolver::isLocal)
+                        || isLocalByDefault()
                         || environment.caches().values().has(Values.LOCAL.name()));
     }
 
@@ -343,7 +373,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     }
 
     boolean isLocalByDefault() {
-        return environment.caches().values().ofAll().equals(Optional.of(Values.LOCAL.name()));
+        return environment.caches().isLocalByDefault();
     }
 
     @Override

@@ -91,6 +91,7 @@ public class ConcordCachingProvider implements CachingProvider {
             var manager = new ConcordCacheManager(this, key, properties, environment, threads, localCaches);
             reporter.ifPresent(manager::reportTo);
             environment.connection().attach(manager);
+            manager.checkCluster();
             return manager;
         } catch (IllegalArgumentException e) {
             throw new CacheException("cannot create a cache manager for " + key.uri() + ": " + e.getMessage(), e);

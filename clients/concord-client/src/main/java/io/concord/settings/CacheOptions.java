@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  *
  * @param reopens whether a cache whose namespace was deleted creates it again
  * @param prefix of the namespace of each cache; may be empty
+ * @param preset {@code LOCAL} or {@code NONE}; empty if the application has not chosen
+ * @param statistics whether all caches count; empty if the preset decides
  */
 public record CacheOptions(
         Map<String, Boolean> evictable,
@@ -28,7 +30,9 @@ public record CacheOptions(
         Choice contents,
         Choice putAfterMiss,
         Map<String, Boolean> storeByValue,
-        String prefix) {
+        String prefix,
+        Optional<String> preset,
+        Optional<Boolean> statistics) {
     public static final CacheOptions STANDARD = of(SettingSources.none(), false);
 
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,18}) ?(?:([KMGT])I?B|B)?");
@@ -79,7 +83,9 @@ public record CacheOptions(
                 Choice.of(sources, ClientKey.CONTENTS, "visible", "private"),
                 Choice.of(sources, ClientKey.PUT_AFTER_MISS, "change", "load"),
                 sources.ofCaches("store-by-value", CacheOptions::flag, "it must be true or false"),
-                prefix(sources));
+                prefix(sources),
+                Choice.of(sources, ClientKey.PRESET, "local", "none").ofAll(),
+                Choice.of(sources, ClientKey.ENABLE_STATISTICS, "true", "false").ofAll().map(Boolean::valueOf));
         var name = Namespace.DEFAULT.name();
         if (options.evictable.getOrDefault(name, false)
                 || options.maxEntries.getOrDefault(name, 0L) > 0
@@ -89,6 +95,29 @@ public record CacheOptions(
                             + " locks and configuration; give the cache another name");
         }
         return options;
+    }
+
+    /** Returns whether {@link LocalPreset} applies. */
+    public boolean hasPreset() {
+        return preset.equals(Optional.of("LOCAL"));
+    }
+
+    /** Returns a value of {@link LocalPreset} if the preset applies. */
+    public <T> Optional<T> ofPreset(T value) {
+        return hasPreset() ? Optional.of(value) : Optional.empty();
+    }
+
+    /** Returns the word of {@code values} for the caches that have no setting of their own. */
+    public Optional<String> defaultValues() {
+        return values.ofAll().or(() -> ofPreset(LocalPreset.VALUES));
+    }
+
+    public boolean isLocalByDefault() {
+        return defaultValues().equals(Optional.of("LOCAL"));
+    }
+
+    public boolean enablesStatistics() {
+        return statistics.or(() -> ofPreset(LocalPreset.STATISTICS)).orElse(false);
     }
 
     private static String prefix(SettingSources sources) {

@@ -117,6 +117,12 @@ public enum ClientKey {
             "concord.client.reopen-caches",
             "`true`: a cache that an operator or another JVM has deleted creates itself again, "
                     + "the default in Spring; `false` (default): its operations fail"),
+    PRESET(
+            "concord.client.preset",
+            "`local`: the recommended settings for caches, which every single setting overrides; `none` (default): the defaults of this table"),
+    ENABLE_STATISTICS(
+            "concord.client.enable-statistics",
+            "`true` (default with the preset): all caches count hits and misses; `false` (default otherwise): the configuration of each cache decides"),
     VALUES(
             "concord.client.values",
             "where cached methods and Hibernate keep their results: in the cluster (`shared`, the default), or in each instance (`local`)"),

@@ -133,10 +133,8 @@ public record ClientSettings(
 
     /** Returns whether a manager without properties has {@code values=local} for all caches. Invalid settings cause no failure. */
     public static boolean isLocalByDefault(ClassLoader loader) {
-        return SettingSources.of(new Properties(), System.getProperties(), System.getenv(), loader)
-                .anywhere(ClientKey.VALUES)
-                .filter(found -> found.value().toString().equalsIgnoreCase("local"))
-                .isPresent();
+        var sources = SettingSources.of(new Properties(), System.getProperties(), System.getenv(), loader);
+        return CacheOptions.of(sources, false).isLocalByDefault();
     }
 
     /** Returns the default settings for an address. */

@@ -1,5 +1,6 @@
 package io.concord.transport;
 
+import io.concord.spi.NoClusterException;
 import io.concord.cache.local.Subscription;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
@@ -53,6 +54,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private final HttpExchange http;
     private final Optional<StandingExchange> standing;
     private final Liveness liveness;
+    private final Optional<StartCheck> startCheck;
     private final Dispatcher dispatcher;
     private final Requests requests;
     private final UnbatchedRequests loans;
@@ -101,6 +103,9 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
                 ThreadLocalRandom.current().nextInt(uris.size()),
                 System.nanoTime());
         liveness = new Liveness(endpoints.all(), tokens, direct, environment);
+        startCheck = settings.embedded().isPresent()
+                ? Optional.empty()
+                : Optional.of(new StartCheck(uris, liveness, settings.transport().connectTimeout()));
         var exchange = new JudgedExchange(direct, liveness);
         dispatcher = new Dispatcher(settings.transport(), endpoints, tokens, exchange, environment);
         requests = new Requests(
@@ -200,6 +205,11 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     public CompletionStage<Outcome> toLeader(BatchOperation.ToLeader request) {
         leaderSearch.onPoll(request.listen().seen().term());
         return besideBatches(request);
+    }
+
+    /** Returns the reason if no endpoint serves this client. Waits for two connect timeouts at most. */
+    public Optional<NoClusterException> checkCluster() {
+        return startCheck.flatMap(StartCheck::run);
     }
 
     /** Returns whether no attempt has failed so far. */

@@ -206,10 +206,18 @@ final class Liveness {
             member.awaitsAnswer = true;
             // Probes overlap, so that one dead connection causes no verdict.
             member.probeTick = ticks + (member.isDown() ? QUIET_TICKS : 1);
-            actions.add(() -> probe(member.uri, true)
-                    .exceptionally(Reasons::notSent)
-                    .thenAccept(answer -> probed(member, answer)));
+            actions.add(() -> probe(member.uri).thenAccept(answer -> probed(member, answer)));
         }
+    }
+
+    /** Records that the application log already says that the token is refused. */
+    synchronized void skipTokenWarning() {
+        hasWarned = true;
+    }
+
+    /** Asks a member without judging it. Never fails. */
+    CompletableFuture<Answer> probe(URI endpoint) {
+        return probe(endpoint, true).exceptionally(Reasons::notSent);
     }
 
     /** Asks for the cluster's status. A refused token counts only if there is no better one. Fails if there is no token. */

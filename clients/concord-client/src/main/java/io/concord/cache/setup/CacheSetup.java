@@ -31,8 +31,12 @@ public record CacheSetup(
         Optional<Duration> staleMaxAge,
         boolean putAfterMissIsLoad) {
     public CacheSetup withoutExpiry() {
+        return withExpiry(new EternalExpiryPolicy());
+    }
+
+    CacheSetup withExpiry(ExpiryPolicy policy) {
         return new CacheSetup(
-                new EternalExpiryPolicy(),
+                policy,
                 eviction,
                 evictableIfEmpty,
                 nearCache,

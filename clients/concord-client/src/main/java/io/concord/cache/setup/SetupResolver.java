@@ -1,5 +1,6 @@
 package io.concord.cache.setup;
 
+import io.concord.settings.LocalPreset;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.client.InstanceReport.Setting;
 import io.concord.jcache.api.CachePatterns;
@@ -37,6 +38,8 @@ public final class SetupResolver {
     private static final Pattern IRREPLACEABLE =
             Pattern.compile("default|" + TIMESTAMPS + "|com[.]ibm[.]ws[.]session[.].*");
 
+    private static final String SESSIONS_OF_SHIRO = "shiro-activeSessionCache";
+
     private final String name;
     private final CacheOptions client;
     private final NearSettings near;
@@ -67,12 +70,15 @@ public final class SetupResolver {
         expiry = policy;
         if (ofClient != null && CacheSetup.isUnset(policy)) {
             expiresByClient = true;
-            expiry = new ModifiedExpiryPolicy(
-                    new javax.cache.expiry.Duration(TimeUnit.MILLISECONDS, ofClient.toMillis()));
+            expiry = afterWrite(ofClient);
         } else if (ofClient != null) {
             warn("concord.client.caches." + name
                     + ".time-to-live has no effect: the cache was created with an expiry policy");
         }
+    }
+
+    private static ExpiryPolicy afterWrite(Duration time) {
+        return new ModifiedExpiryPolicy(new javax.cache.expiry.Duration(TimeUnit.MILLISECONDS, time.toMillis()));
     }
 
     /** Adds a framework's expiry, which all other sources override. */
@@ -152,15 +158,45 @@ public final class SetupResolver {
                 ofCache(near.sharing()).orElse(false),
                 (int) Math.min(localMax, Integer.MAX_VALUE),
                 localBytes > 0 ? localBytes : Long.MAX_VALUE,
-                isPrivate(),
+                isPrivate(client.ofPreset(LocalPreset.CONTENTS)),
                 chosen(client.staleMaxAge(), staleMaxAgeOfFramework, Duration::parse),
                 chosen(client.putAfterMiss(), Optional.empty(), "LOAD"::equals).orElse(false));
     }
 
+    /** Like {@link #current}, with the expiry that the preset gives only to local values. */
+    public synchronized CacheSetup ofLocalValues() {
+        return ofPreset(LocalPreset.TIME_TO_LIVE)
+                .filter(time -> CacheSetup.isUnset(expiry) && !isTimestamps(name))
+                .map(time -> current().withExpiry(afterWrite(time)))
+                .orElseGet(this::current);
+    }
+
+    /** The preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the preset covers that region. */
+    private <T> Optional<T> ofPreset(T value) {
+        return client.ofPreset(value)
+                .filter(given -> isTimestamps(name) || !(isState() || name.equals(SESSIONS_OF_SHIRO)));
+    }
+
+    private boolean isState() {
+        return keepsEntries() || (isIrreplaceable() && !name.equals("default"));
+    }
+
+    /** Returns whether the preset would make this cache faster, and the application has made no choice about its hits. */
+    public boolean lacksChoice() {
+        return client.preset().isEmpty()
+                && client.values().ofAll().isEmpty()
+                && client.values().ofCaches().isEmpty()
+                && valuesOfFramework.isEmpty()
+                && current().nearCache() == NearSettings.Mode.OFF
+                && !isLocal()
+                && !isState();
+    }
+
     /** The keys of Hibernate's timestamps are the names of tables, and earlier clients must read them. */
-    private boolean isPrivate() {
+    private boolean isPrivate(Optional<String> byDefault) {
         return !name.matches(TIMESTAMPS)
                 && chosen(client.contents(), Optional.<String>empty(), word -> word)
+                        .or(() -> byDefault)
                         .equals(Optional.of("PRIVATE"));
     }
 
@@ -170,7 +206,7 @@ public final class SetupResolver {
             ignored("put-after-miss=load", "its values are shared");
         }
         warnOfUnusedSize();
-        if (isPrivate()) {
+        if (isPrivate(Optional.empty())) {
             ignored(
                     "contents=private",
                     "its keys and values are in the cluster; set values=local, or contents=visible for this cache");
@@ -209,6 +245,7 @@ public final class SetupResolver {
         var mode = new ResultMode(
                 place,
                 chosen(client.onUnavailable(), onUnavailable.or(() -> onUnavailableOfFramework), OnUnavailable::valueOf)
+                        .or(() -> ofPreset(LocalPreset.ON_UNAVAILABLE).map(OnUnavailable::valueOf))
                         .orElse(place == Values.LOCAL ? OnUnavailable.MISS : OnUnavailable.FAIL));
         modes.add(mode);
         if (mode.isLocal()) {
@@ -231,6 +268,7 @@ public final class SetupResolver {
 
     private Values values(Optional<Values> ofAdapter) {
         return chosen(client.values(), ofAdapter.or(() -> valuesOfFramework), Values::valueOf)
+                .or(() -> ofPreset(LocalPreset.VALUES).map(Values::valueOf))
                 .orElse(Values.SHARED);
     }
 
@@ -253,12 +291,12 @@ public final class SetupResolver {
         }
         var key = "concord.client.caches." + name + ".values";
         var place = chosen(client.values(), valuesOfFramework, Values::valueOf)
+                .or(() -> client.ofPreset(values(Optional.empty())))
                 .orElseThrow(() -> new UnsupportedOperationException("cache '" + name
                         + "' is to be stored by reference, but the entries of a cluster are stored by value. Set " + key
                         + "=local if the application can load its values again, or " + key
                         + "=shared if it holds state, such as sessions or counters"));
-        boolean isState = keepsEntries() || (isIrreplaceable() && !name.equals("default"));
-        return place == Values.LOCAL && (!isState || client.values().ofCaches().containsKey(name));
+        return place == Values.LOCAL && (!isState() || client.values().ofCaches().containsKey(name));
     }
 
     /** Notes a call of JCache's own interface that uses the entries of the cluster. */
@@ -268,7 +306,7 @@ public final class SetupResolver {
             warnOfUnusedSize();
             if (isLocal()) {
                 warn("cache '" + name + "' is used through the JCache interface, where its values stay shared"
-                        + (isPrivate() ? " and visible" : "")
+                        + (current().isPrivate() ? " and visible" : "")
                         + ", because it is stored by value. If the application can load its values again, set concord.client.caches."
                         + name + ".store-by-value=false");
             } else {
@@ -295,7 +333,7 @@ public final class SetupResolver {
      * @param hasFixedExpiry false for a policy of the application, which must not get additional calls
      */
     public synchronized List<Setting> describe(boolean isLocal, boolean hasFixedExpiry) {
-        var setup = current();
+        var setup = isLocal ? ofLocalValues() : current();
         var all = new ArrayList<Setting>();
         all.add(described("values", isLocal ? Values.LOCAL : Values.SHARED, Values.SHARED, client.values()));
         var ttl = !hasFixedExpiry
@@ -304,7 +342,7 @@ public final class SetupResolver {
                         .map(idle -> Durations.compact(idle) + " after the last use")
                         .or(() -> setup.timeToLive().map(Durations::compact))
                         .orElse("none");
-        all.add(described("time-to-live", ttl, expiresByClient, CacheSetup.isUnset(expiry)));
+        all.add(described("time-to-live", ttl, expiresByClient, CacheSetup.isUnset(setup.expiry())));
         all.add(
                 isLocal
                         ? described(

@@ -1,5 +1,6 @@
 package io.concord.jcache.api;
 
+import io.concord.spi.NoClusterException;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.spi.Failures;
 import java.lang.System.Logger.Level;
@@ -58,7 +59,12 @@ public final class Outage {
 
     /** Records that an operation failed because the cluster was unavailable. */
     public void began(String cache, Throwable failure) {
-        if (present.compareAndSet(false, true)) {
+        if (!present.compareAndSet(false, true)) {
+            return;
+        }
+        if (failure instanceof NoClusterException) {
+            LOG.log(Level.WARNING, failure.getMessage());
+        } else {
             LOG.log(
                     Level.WARNING,
                     (isUnavailable(failure)
@@ -70,8 +76,8 @@ public final class Outage {
                             + " those with stale may return old values, and evictions are delayed. First noticed by cache '"
                             + cache + "'",
                     Failures.cause(failure));
-            probe(SOON);
         }
+        probe(SOON);
     }
 
     private void probe(Executor after) {

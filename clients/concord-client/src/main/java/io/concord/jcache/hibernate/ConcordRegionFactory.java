@@ -1,5 +1,6 @@
 package io.concord.jcache.hibernate;
 
+import io.concord.cache.internal.OutageSource;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
@@ -52,7 +53,6 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
     /** How long a start or a stop waits for the cluster. */
     private static final long PATIENCE_SECONDS = 5;
 
-    private final Outage outage = new Outage(() -> ((ConcordCaches) getCacheManager()).pingAsync());
     private final Map<Object, RegionCache> regions = new ConcurrentHashMap<>();
     private volatile @Nullable Fingerprints fingerprints;
     private volatile @Nullable Mapping mapping;
@@ -60,6 +60,7 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
     private volatile @Nullable UUID queryLabel;
     private volatile @Nullable RegionCache tables;
     private volatile @Nullable StoreConnection connection;
+    private @Nullable Outage outage;
 
     static RegionFactory insteadOf(RegionFactory chosen) {
         return chosen.getClass() == JCacheRegionFactory.class ? new ConcordRegionFactory() : chosen;
@@ -85,11 +86,14 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
                         access.cache.nameProperties(entity.getEntityName(), List.of(entity.getPropertyNames()));
                     }
                 });
-                awaitEach(region -> region.open().whenComplete((open, failure) -> {
-                    if (failure != null) {
-                        region.policy.notStored(failure);
-                    }
-                }));
+                awaitEach(region -> {
+                    var opened = region.open().whenComplete((open, failure) -> {
+                        if (failure != null) {
+                            region.policy.notStored(failure);
+                        }
+                    });
+                    return region.policy.isOffline() ? CompletableFuture.completedFuture(false) : opened;
+                });
             }
         });
     }
@@ -115,6 +119,13 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
                 .join();
     }
 
+    private synchronized Outage outage() {
+        if (outage == null) {
+            outage = OutageSource.of((ConcordCaches) getCacheManager());
+        }
+        return outage;
+    }
+
     private boolean isConcord() {
         return getCacheManager() instanceof ConcordCaches;
     }
@@ -131,7 +142,7 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
     private RegionCache open(StorageAccess ofJCache, Supplier<UUID> label, boolean evictable) {
         var cache = (ConcordCache<?, ?>) ((JCacheAccessImpl) ofJCache).getUnderlyingCache();
         cache.useForResults(Eviction.UNSET, evictable);
-        var region = new RegionCache(cache, outage, label);
+        var region = new RegionCache(cache, outage(), label);
         if (region.local() != null && hasListeners(cache)) {
             throw new CacheException(CacheListeners.unheard(cache.getName()));
         }

@@ -48,7 +48,7 @@ public final class LocalParts<K, V> {
         this.locks = new KeyLocks(wiring.timeout());
         this.policy =
                 new LocalPolicy(settings.name(), settings.mode(Optional.of(Values.LOCAL), Optional.empty()), outage);
-        var setup = settings.current();
+        var setup = settings.ofLocalValues();
         var plain = (CacheWiring<Object, Object>) wiring.withoutIntegration();
         boolean isStandard = wiring.expiry().isFixed();
         this.results = engine.results(

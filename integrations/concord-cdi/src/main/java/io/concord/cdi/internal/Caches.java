@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.internal.OutageSource;
 import io.concord.cdi.NamedCache;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
@@ -92,7 +93,7 @@ public class Caches {
         concord.useForResults(Eviction.UNSET, created.contains(cache.getName()));
         outages.keySet().removeIf(CacheManager::isClosed);
         var outage = outages.computeIfAbsent(
-                concord.getCacheManager(), owner -> new Outage(owner.unwrap(ConcordCaches.class)::pingAsync));
+                concord.getCacheManager(), owner -> OutageSource.of(owner.unwrap(ConcordCaches.class)));
         var opened = ofMethods.computeIfAbsent(
                 concord,
                 absent -> new MethodCache(

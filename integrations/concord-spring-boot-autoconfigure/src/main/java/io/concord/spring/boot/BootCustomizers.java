@@ -26,9 +26,7 @@ interface BootCustomizers {
 
     /** The caches of a customizer count unless the property is false. JHipster shows their hits, and has no setting for that. */
     private static void enableStatistics(ConcordCacheManager manager, Environment environment) {
-        if (Binder.get(environment)
-                .bind(ConcordCacheProperties.PREFIX + ".enable-statistics", Boolean.class)
-                .orElseGet(() -> true)) {
+        if (!NearCacheKeys.disablesStatistics(environment)) {
             var caches = manager.getCacheManager();
             caches.getCacheNames().forEach(name -> caches.enableStatistics(name, true));
         }

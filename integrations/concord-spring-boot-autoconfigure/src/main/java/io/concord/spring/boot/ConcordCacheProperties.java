@@ -27,7 +27,9 @@ import org.springframework.core.env.Environment;
  *     set.
  * @param transactionAware Whether to delay put, evict and clear within a Spring transaction until it has committed.
  * @param failAfterCommit Whether a change that fails after the commit throws its exception. By default, it is logged and counted.
- * @param enableStatistics Whether to count hits, misses and other operations, for meters and MBeans.
+ * @param enableStatistics Whether to count hits, misses and other operations, for meters and MBeans. The preset enables this.
+ * @param preset With 'local', each instance keeps up to 10,000 private values of each cache for an hour, counts its hits, and runs
+ *     uncached without a cluster. Every single setting overrides the preset. The default is 'none'.
  */
 @ConfigurationProperties(ConcordCacheProperties.PREFIX)
 public record ConcordCacheProperties(
@@ -36,12 +38,24 @@ public record ConcordCacheProperties(
         @Nullable Boolean createOnMissing,
         @DefaultValue("false") boolean transactionAware,
         @DefaultValue("false") boolean failAfterCommit,
-        @DefaultValue("false") boolean enableStatistics) {
+        @DefaultValue("false") boolean enableStatistics,
+        @Nullable String preset) {
     static final String PREFIX = "concord.cache";
 
     @ConstructorBinding
     public ConcordCacheProperties {
         caches = Map.copyOf(caches);
+    }
+
+    /** Creates settings without a preset. */
+    public ConcordCacheProperties(
+            CacheEntryProperties defaults,
+            Map<String, CacheEntryProperties> caches,
+            @Nullable Boolean createOnMissing,
+            boolean transactionAware,
+            boolean failAfterCommit,
+            boolean enableStatistics) {
+        this(defaults, caches, createOnMissing, transactionAware, failAfterCommit, enableStatistics, null);
     }
 
     /**

@@ -23,7 +23,7 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
     private static final System.Logger LOG = System.getLogger(JCacheSettings.class.getName());
     private static final String BOOTS_MANAGER = "jCacheCacheManager";
     private static final Pattern OF_JCACHE = Pattern.compile(
-            ".*(timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|stalemaxage|putaftermiss|contents|(?<!allownull)values)");
+            ".*(preset|timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|stalemaxage|putaftermiss|contents|(?<!allownull)values)");
 
     private final Environment environment;
     private final BeanFactory beans;
@@ -92,7 +92,8 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
         }
         warn(
                 settings.filter(
-                        name -> !OF_JCACHE.matcher(name.replaceAll("[.-]", "")).matches()),
+                        name -> !OF_JCACHE.matcher(name.replaceAll("[.-]", "")).matches())
+.filter(name -> !(name.endsWith("statistics") && NearCacheKeys.disablesStatistics(environment))),
                 "JCache takes only expiry, sizes, values, contents, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");
         warn(
                 ConcordCacheProperties.in(environment).caches().keySet().stream()

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 
-/** Gives the near cache settings, {@code values}, {@code contents} and {@code put-after-miss} of {@link CacheEntryProperties} to the client, which checks and applies them. */
+/** Gives the preset, and the near cache settings, {@code values}, {@code contents} and {@code put-after-miss} of {@link CacheEntryProperties} to the client, which checks and applies them. */
 final class NearCacheKeys {
     record Near(
             @Nullable String nearCache,
@@ -25,9 +25,19 @@ final class NearCacheKeys {
         var binder = CacheNames.binder(environment);
         var prefix = ConcordCacheProperties.PREFIX;
         // Also finds the environment variable, which overrides the defaults.
-        for (var name : List.of("values", "contents", "put-after-miss")) {
+        for (var name : List.of("values", "contents", "put-after-miss", "preset", "enable-statistics")) {
             binder.bind(ConcordClientProperties.PREFIX + "." + name, String.class)
                     .ifBound(value -> add(settings, name, value));
+        }
+        binder.bind(prefix + ".preset", String.class).ifBound(preset -> {
+            if (!preset.strip().matches("(?i)(local|none)?")) {
+                throw new InvalidConfigurationPropertyValueException(
+                        prefix + ".preset", preset, "It must be local or none.");
+            }
+            add(settings, "preset", preset);
+        });
+        if (disablesStatistics(environment)) {
+            add(settings, "enable-statistics", false);
         }
         binder.bind(prefix + ".defaults", Near.class).ifBound(near -> {
             if (Objects.requireNonNullElse(near.shareValues(), false)) {
@@ -50,6 +60,13 @@ final class NearCacheKeys {
                     add(settings, "caches." + name + ".contents", near.contents());
                     add(settings, "caches." + name + ".put-after-miss", near.putAfterMiss());
                 });
+    }
+
+    /** Returns whether the application overrides the statistics of the preset. */
+    static boolean disablesStatistics(Environment environment) {
+        return !CacheNames.binder(environment)
+                .bind(ConcordCacheProperties.PREFIX + ".enable-statistics", Boolean.class)
+                .orElseGet(() -> true);
     }
 
     private static void add(Properties settings, String name, @Nullable Object value) {
