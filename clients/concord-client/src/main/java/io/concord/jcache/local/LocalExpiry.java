@@ -24,7 +24,8 @@ record LocalExpiry(ExpiryRules rules, LocalContents contents, boolean isStandard
 
     /** Call this before a value is stored, and run the result afterwards. Returns null if the value expires at once. */
     @Nullable Runnable beforeStoring(Object key, Object value, boolean isUpdate) {
-        if (isStandard && !isUpdate) {
+        // Without a policy, the preset's time to live counts from each write.
+        if (isStandard && (!isUpdate || rules.forCreation().equals(Optional.of(Expiry.byDefault())))) {
             return () -> {};
         }
         var expiry = isUpdate ? rules.forUpdate() : rules.forCreation();

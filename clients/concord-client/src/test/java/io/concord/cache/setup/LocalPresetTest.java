@@ -1,0 +1,84 @@
+package io.concord.cache.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.jcache.api.Eviction;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.Values;
+import io.concord.settings.ClientSettings;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Properties;
+import javax.cache.expiry.ModifiedExpiryPolicy;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LocalPresetTest {
+    @Test
+    void the_preset_limits_local_values_and_no_entries_of_the_cluster() {
+        var prices = cache("prices", "preset=local");
+
+        assertThat(mode(prices)).isEqualTo(new ResultMode(Values.LOCAL, OnUnavailable.MISS));
+        assertThat(prices.ofLocalValues().timeToLive()).contains(Duration.ofHours(1));
+        assertThat(prices.ofLocalValues().localEntriesMax()).isEqualTo(10_000);
+        assertThat(prices.ofLocalValues().isPrivate()).isTrue();
+        assertThat(prices.storesByReference(false)).isTrue();
+        assertThat(prices.storesByReference(true)).isFalse();
+        assertThat(prices.current().timeToLive()).isEmpty();
+        assertThat(prices.current().eviction()).isEqualTo(Eviction.UNSET);
+    }
+
+    @Test
+    void settings_and_the_configuration_of_a_cache_override_the_preset() {
+        var prices = cache("prices", "preset=local", "contents=visible", "on-unavailable=stale");
+
+        prices.createdWith(new ModifiedExpiryPolicy(javax.cache.expiry.Duration.ETERNAL), null);
+        prices.addSize(TierSizes.ofEntries(50_000));
+
+        assertThat(mode(prices).onUnavailable()).isEqualTo(OnUnavailable.STALE);
+        assertThat(prices.ofLocalValues().timeToLive()).isEmpty();
+        assertThat(prices.ofLocalValues().localEntriesMax()).isEqualTo(50_000);
+        assertThat(prices.ofLocalValues().isPrivate()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"com.ibm.ws.session.attr.shop", "shiro-activeSessionCache", "logins"})
+    void state_stays_shared(String name) {
+        var state = cache(name, "preset=local", "caches.logins.evictable=false");
+
+        assertThat(mode(state)).isEqualTo(new ResultMode(Values.SHARED, OnUnavailable.FAIL));
+        assertThat(state.storesByReference(false)).isFalse();
+    }
+
+    @Test
+    void hibernates_timestamps_are_not_stored_by_reference_and_never_expire() {
+        var timestamps = cache("default-update-timestamps-region", "preset=local");
+
+        assertThat(timestamps.storesByReference(false)).isFalse();
+        assertThat(timestamps.ofLocalValues().timeToLive()).isEmpty();
+        assertThat(timestamps.current().eviction()).isEqualTo(Eviction.UNSET);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"preset=none", "values=shared", "caches.pages.values=local", "near-cache=coherent"})
+    void any_choice_ends_the_hint(String setting) {
+        assertThat(cache("prices").lacksChoice()).isTrue();
+        assertThat(cache("prices", setting).lacksChoice()).isFalse();
+    }
+
+    private static ResultMode mode(SetupResolver cache) {
+        return cache.mode(Optional.empty(), Optional.empty());
+    }
+
+    private static SetupResolver cache(String name, String... settings) {
+        var properties = new Properties();
+        for (var setting : settings) {
+            var parts = setting.split("=", 2);
+            properties.put("concord.client." + parts[0], parts[1]);
+        }
+        var read = ClientSettings.read(ClientSettings.DEFAULT_URI, properties, LocalPresetTest.class.getClassLoader());
+        return new SetupResolver(name, read.caches(), read.near());
+    }
+}

@@ -1,0 +1,85 @@
+package io.concord.spring.boot;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.concord.embedded.ConcordTest;
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.jcache.api.OnUnavailable;
+import io.concord.jcache.api.ResultMode;
+import io.concord.jcache.api.Values;
+import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.ConcordSpringCache;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import javax.cache.CacheManager;
+import javax.cache.configuration.MutableConfiguration;
+import javax.cache.management.CacheStatisticsMXBean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+
+/** The preset in Spring Boot. The client's {@code LocalPresetTest} has the other rules of precedence. */
+@ConcordTest
+class PresetTest {
+    private static final ApplicationContextRunner APPLICATION = Applications.withCaching()
+            .withPropertyValues("concord.cache.preset=local", "concord.client.timeout-millis=60000");
+
+    @ParameterizedTest
+    @CsvSource({
+        "concord.cache.preset=LOCAL, LOCAL, MISS, 1",
+        "concord.client.preset=none, SHARED, FAIL, 0",
+        "concord.cache.enable-statistics=false, LOCAL, MISS, 0",
+        "concord.cache.caches.prices.values=shared, SHARED, MISS, 1",
+        "concord.cache.caches.prices.evictable=false, SHARED, FAIL, 1"
+    })
+    void a_single_setting_overrides_the_preset(String setting, Values values, OnUnavailable outage, long misses) {
+        APPLICATION.withPropertyValues(setting).run(context -> {
+            prices(context).get("tea");
+
+            var cache = prices(context).getNativeCache();
+            assertThat(cache.resultMode(Optional.empty(), Optional.empty())).isEqualTo(new ResultMode(values, outage));
+            assertThat(cache.unwrap(CacheStatisticsMXBean.class).getCacheMisses()).isEqualTo(misses);
+        });
+    }
+
+    @Test
+    void local_values_expire_after_an_hour_and_entries_in_the_cluster_stay(EmbeddedConcord store) {
+        APPLICATION.withPropertyValues("concord.cache.caches.offers.values=shared").run(context -> {
+            var manager = context.getBean(CacheManager.class);
+            var sessions = manager.createCache("sessions", new MutableConfiguration<>());
+            var pages = manager.createCache("pages", new MutableConfiguration<>().setStoreByValue(false));
+            var offers = requireNonNull(context.getBean(ConcordCacheManager.class).getCache("offers"));
+            sessions.put("alice", "logged in");
+            offers.put("alice", "tea");
+            pages.put("home", "welcome");
+            await().until(() -> prices(context).get("tea", Object::new) != null && prices(context).get("tea") != null);
+
+            store.advance(Duration.ofMinutes(61));
+
+            assertThat(prices(context).get("tea")).isNull();
+            assertThat(pages.get("home")).isNull();
+            assertThat(sessions.get("alice")).isEqualTo("logged in");
+            assertThat(offers.get("alice", String.class)).isEqualTo("tea");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"concord.cache.preset", "concord.client.preset"})
+    void a_wrong_value_stops_the_start(String key) {
+        APPLICATION.withPropertyValues(key + "=fast").run(context -> assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll(key, "'fast'", "must be local or none"));
+    }
+
+    private static ConcordSpringCache prices(ApplicationContext context) {
+        return requireNonNull(context.getBean(ConcordCacheManager.class).getConcordCache("prices"));
+    }
+}
