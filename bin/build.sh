@@ -36,10 +36,10 @@ is_outdated() (
         clients/concord-console/*.json -newer "$1" 2>/dev/null)" ]
 )
 
-# Builds these modules, and names each one when it begins. It writes to standard error, because eval "$(concord dev env)" executes
-# the standard output.
+# Builds the modules of the first argument, and names each one when it begins. Further arguments go to Maven. It writes to standard
+# error, because eval "$(concord dev env)" executes the standard output.
 build() {
-    set -- -Pquick -pl "$1" -am package
+    set -- -Pquick -pl "$@" -am package
     { (cd "$home" && ./mvnw -B "$@") 2>&1 </dev/null && echo built; } | show_progress >&2 || fail \
         "concord: the build failed; see its messages above." \
         "Correct the problem and try again. For more details, run: cd '$home' && ./mvnw $*"
@@ -69,11 +69,46 @@ fail_incomplete() {
         "Build again from scratch with: cd '$home' && ./mvnw -DskipTests clean package"
 }
 
+is_sample_outdated() (
+    cd "$home"
+    is_outdated "$sample" || [ -n "$(find concord-spring-adapter/pom.xml concord-spring-adapter/src/main \
+        integrations/concord-spring-*/pom.xml integrations/concord-spring-*/src/main -newer "$sample" 2>/dev/null)" ]
+)
+
+# Builds without the console, which needs Node.js. A current command line stays as it is, because running nodes may use its files.
+build_demo() {
+    modules=integrations/concord-spring-sample
+    sample=$home/$modules/target/concord-spring-sample.jar
+    if ! has_command_line || is_outdated "$jar"; then
+        modules=$modules,clients/concord-cli
+        mkdir -p "${without_console%/*}"
+        : >"$without_console"
+    elif [ -f "$sample" ] && ! is_sample_outdated; then
+        return 0
+    fi
+    printf '%s\n' "Building the demo: the first time this takes a minute or two ..." >&2
+    build "$modules" -Dconsole.skip=true
+    { has_command_line && [ -f "$sample" ]; } || fail_incomplete "$jar or $sample"
+    # Spring Boot gives the jar the fixed time of a reproducible build.
+    touch "$sample"
+}
+
+build_with_console() {
+    build "$1"
+    [ ! -f "$without_console" ] || rm "$without_console"
+}
+
 # Builds the parts that a command with these arguments needs, if they are missing. A start also replaces an outdated build. Other
 # commands only warn of it, because running nodes use its files.
 build_for() {
     wlp=$home/liberty-config/.liberty/wlp
     war=$wlp/usr/servers/concord/apps/concord-server.war
+    # This file exists while the embedded server of the command line lacks the console.
+    without_console=${jar%/*}/without-console
+    if [ "${1:-}" = demo ]; then
+        build_demo
+        return
+    fi
     read_start "$@"
     if [ "$starts" = liberty ]; then
         if ! has_everything; then
@@ -83,11 +118,13 @@ build_for() {
         else
             return 0
         fi
-        build liberty-config,clients/concord-cli
+        build_with_console liberty-config,clients/concord-cli
         has_everything || fail_incomplete "$jar or the server in $wlp"
         return
     elif ! has_command_line; then
         printf '%s\n' "Building Concord without Open Liberty: the first time this takes a minute or two ..." >&2
+    elif [ "$starts" = embedded ] && [ -f "$without_console" ] && command -v node >/dev/null; then
+        printf '%s\n' "Building the console, which the demo has left out ..." >&2
     elif ! is_outdated "$jar"; then
         return 0
     elif [ "$starts" = embedded ]; then
@@ -98,6 +135,6 @@ build_for() {
             || printf '%s\n' "concord: this build is older than its sources. The next start with 'bin/concord dev' builds it again." >&2
         return
     fi
-    build clients/concord-cli
+    build_with_console clients/concord-cli
     has_command_line || fail_incomplete "$jar"
 }

@@ -1,5 +1,6 @@
 package io.concord.cli;
 
+import io.concord.cli.demo.DemoCommand;
 import io.concord.cli.audit.AuditCommand;
 import io.concord.cli.backup.BackupCommand;
 import io.concord.cli.caches.CacheCommand;
@@ -194,6 +195,7 @@ public final class Concord extends CommandGroup {
         commands.put("leader", LeaderCommand::new);
         commands.put("snapshot", SnapshotCommand::new);
         commands.put("upgrade", UpgradeCommand::new);
+        commands.put("demo", () -> new DemoCommand(home));
         commands.put("dev", () -> DevCommand.line(home));
         commands.put("init", () -> new InitCommand(home));
         commands.put("server", ServerCommand::new);

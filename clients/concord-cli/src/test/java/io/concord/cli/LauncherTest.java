@@ -34,7 +34,7 @@ class LauncherTest {
     void layOut() throws IOException {
         project = temporary.toRealPath().resolve("a project");
         path = Files.createDirectories(temporary.resolve("path"));
-        for (var program : List.of("readlink", "find", "rm", "mv", "touch")) {
+        for (var program : List.of("readlink", "find", "rm", "mv", "touch", "mkdir")) {
             script(path.resolve(program), "PATH=/usr/bin:/bin exec " + program + " \"$@\"");
         }
         Files.createDirectories(project.resolve("bin"));
@@ -128,6 +128,27 @@ class LauncherTest {
         assertThat(run(Map.of(), launcher(), "dev --data env").text())
                 .contains("built with -B -Pquick -pl liberty-config,")
                 .endsWith(" dev --data env\n");
+    }
+
+    @Test
+    void the_demo_builds_without_the_console_and_a_start_with_node_js_adds_it() throws Exception {
+        fakeJava("21");
+        script(project.resolve("mvnw"), """
+                echo "built with $*"
+                mkdir -p clients/concord-cli/target/lib integrations/concord-spring-sample/target
+                touch clients/concord-cli/target/concord-cli.jar integrations/concord-spring-sample/target/concord-spring-sample.jar""");
+
+        assertThat(run(Map.of(), launcher(), "demo").text())
+                .contains("-pl integrations/concord-spring-sample,clients/concord-cli -Dconsole.skip=true -am");
+        assertThat(run(Map.of(), launcher(), "demo").text()).startsWith("java ");
+        assertThat(run(Map.of(), launcher(), "dev --embedded").text()).startsWith("java ");
+
+        script(path.resolve("node"), "");
+        assertThat(run(Map.of(), launcher(), "dev --embedded").text()).contains("-pl clients/concord-cli -am");
+        assertThat(run(Map.of(), launcher(), "dev --embedded").text()).startsWith("java ");
+
+        Files.delete(project.resolve("integrations/concord-spring-sample/target/concord-spring-sample.jar"));
+        assertThat(run(Map.of(), launcher(), "demo").text()).contains("-pl integrations/concord-spring-sample -D");
     }
 
     @Test

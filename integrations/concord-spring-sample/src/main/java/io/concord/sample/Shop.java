@@ -1,5 +1,13 @@
 package io.concord.sample;
 
+import org.springframework.dao.EmptyResultDataAccessException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.HttpStatus;
+import java.math.BigDecimal;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.PutMapping;
 import io.concord.spring.ConcordCacheManager;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.SpringApplication;
@@ -18,29 +26,18 @@ import org.springframework.web.bind.annotation.RestController;
 @SpringBootApplication
 public class Shop {
     public static void main(String[] arguments) {
+        ParentWatch.startInDemo();
         SpringApplication.run(Shop.class, arguments);
-    }
-
-    /** Returns prices. Each names the load and the process that computed it. */
-    @Service
-    static class Prices {
-        private final AtomicInteger loads = new AtomicInteger();
-
-        @Cacheable(cacheNames = "prices", sync = true)
-        public String of(int product) {
-            long process = ProcessHandle.current().pid();
-            return product + ".99, load " + loads.incrementAndGet() + " of process " + process;
-        }
     }
 
     /** The HTTP interface of the shop. */
     @RestController
     static class Counter {
         private final Prices prices;
-        private final ConcordCacheManager caches;
+        private final ObjectProvider<ConcordCacheManager> caches;
         private final Environment configuration;
 
-        Counter(Prices prices, ConcordCacheManager caches, Environment configuration) {
+        Counter(Prices prices, ObjectProvider<ConcordCacheManager> caches, Environment configuration) {
             this.prices = prices;
             this.caches = caches;
             this.configuration = configuration;
@@ -56,9 +53,20 @@ public class Shop {
             return prices.of(product);
         }
 
+        @PutMapping("/prices/{product}")
+        void change(@PathVariable("product") int product, @RequestParam("amount") BigDecimal amount) {
+            prices.change(product, amount);
+        }
+
         @DeleteMapping("/catalogue")
         void forget() {
-            caches.evictTag("catalogue");
+            caches.getObject().evictTag("catalogue");
+        }
+
+        @ExceptionHandler(EmptyResultDataAccessException.class)
+        @ResponseStatus(HttpStatus.NOT_FOUND)
+        String unknownProduct() {
+            return "The shop has only the products 1 to 1000.";
         }
     }
 }

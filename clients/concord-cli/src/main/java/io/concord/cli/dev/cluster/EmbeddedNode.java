@@ -5,7 +5,7 @@ import io.concord.cli.dev.layout.ClusterDirectory;
 import io.concord.embedded.EmbeddedConcord;
 import java.nio.file.Path;
 
-/** The process of an embedded node. It runs until SIGTERM. No other class of the command line loads the embedded server. */
+/** The process of an embedded node. It runs until SIGTERM. */
 public final class EmbeddedNode {
     private EmbeddedNode() {}
 
