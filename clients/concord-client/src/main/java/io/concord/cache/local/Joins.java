@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.jcache.api.Outage;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Subscribe;
@@ -90,6 +91,11 @@ final class Joins {
                             || NamespaceOpening.isTooOld(refusal)) {
                         return CompletableFuture.failedFuture(failure);
                     }
+                    if (Outage.isTemporary(refusal)) {
+                        // The application log has one line about a refused token, for all caches.
+                        postpone(added);
+                        return DONE;
+                    }
                     if (added.size() == 1 || !refusal.code().equals(ErrorCode.FORBIDDEN.code())) {
                         refuse(added, String.valueOf(refusal.getMessage()));
                         return DONE;
@@ -115,11 +121,15 @@ final class Joins {
         }
     }
 
-    private void refuse(List<LocalCache> caches, String reason) {
+    private void postpone(List<LocalCache> caches) {
         synchronized (subscriber) {
             long until = subscriber.connection.nanoTime() + RETRY_NANOS;
             caches.forEach(cache -> refusedUntilNanos.put(cache, until));
         }
+    }
+
+    private void refuse(List<LocalCache> caches, String reason) {
+        postpone(caches);
         caches.stream()
                 .filter(cache -> !cache.cursor.isUnused)
                 .forEach(cache -> cache.warnOnce(SLOW + ", because it cannot subscribe", reason));
