@@ -92,7 +92,8 @@ class DemoIT {
     @ValueSource(strings = {"TERM", "KILL"})
     void a_signal_leaves_no_process(String signal) throws Exception {
         var demo = start("a clone/bin/concord", "demo");
-        await().atMost(PATIENCE).until(() -> output().contains("Starting") && processes().size() >= 3);
+        await().atMost(PATIENCE)
+                .until(() -> output().contains("Starting") && processes().size() >= 3);
 
         finish(start("sh", "-c", "kill -" + signal + " " + demo.pid()));
 

@@ -1,6 +1,5 @@
 package io.concord.cli;
 
-import io.concord.cli.demo.DemoCommand;
 import io.concord.cli.audit.AuditCommand;
 import io.concord.cli.backup.BackupCommand;
 import io.concord.cli.caches.CacheCommand;
@@ -8,6 +7,7 @@ import io.concord.cli.console.CommandGroup;
 import io.concord.cli.console.StandardInput;
 import io.concord.cli.console.Terminal;
 import io.concord.cli.console.TerminalCommand;
+import io.concord.cli.demo.DemoCommand;
 import io.concord.cli.dev.DevCommand;
 import io.concord.cli.doctor.DoctorCommand;
 import io.concord.cli.flags.FlagCommand;

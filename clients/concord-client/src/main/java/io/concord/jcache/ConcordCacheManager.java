@@ -1,10 +1,8 @@
 package io.concord.jcache;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.concord.settings.LocalPreset;
-import io.concord.cache.internal.OutageSource;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.WaitLimit;
+import io.concord.cache.internal.OutageSource;
 import io.concord.cache.local.LocalCaches;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
@@ -25,6 +23,7 @@ import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.Values;
+import io.concord.settings.LocalPreset;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Failures;
 import io.concord.spi.Suspendable;
@@ -42,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -127,7 +127,8 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
             System.getLogger(LocalPreset.class.getName())
                     .log(
                             System.Logger.Level.INFO,
-                            "Concord keeps the values of cache '" + cache + "' in the cluster, so each hit is a request."
+                            "Concord keeps the values of cache '" + cache
+                                    + "' in the cluster, so each hit is a request."
                                     + " For hits from local memory, set concord.cache.preset=local (without Spring Boot:"
                                     + " concord.client.preset=local). The value none keeps shared values without this hint.");
         }

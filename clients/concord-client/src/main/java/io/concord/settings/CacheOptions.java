@@ -85,7 +85,9 @@ public record CacheOptions(
                 sources.ofCaches("store-by-value", CacheOptions::flag, "it must be true or false"),
                 prefix(sources),
                 Choice.of(sources, ClientKey.PRESET, "local", "none").ofAll(),
-                Choice.of(sources, ClientKey.ENABLE_STATISTICS, "true", "false").ofAll().map(Boolean::valueOf));
+                Choice.of(sources, ClientKey.ENABLE_STATISTICS, "true", "false")
+                        .ofAll()
+                        .map(Boolean::valueOf));
         var name = Namespace.DEFAULT.name();
         if (options.evictable.getOrDefault(name, false)
                 || options.maxEntries.getOrDefault(name, 0L) > 0

@@ -1,6 +1,5 @@
 package io.concord.transport;
 
-import io.concord.spi.NoClusterException;
 import io.concord.cache.local.Subscription;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
@@ -13,6 +12,7 @@ import io.concord.core.protocol.client.ClientInstance;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.EmbeddedAddress;
 import io.concord.spi.EmbeddedLink;
+import io.concord.spi.NoClusterException;
 import io.concord.spi.Suspendable;
 import io.concord.transport.http.HostNames;
 import io.concord.transport.http.Tls;
@@ -105,7 +105,8 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         liveness = new Liveness(endpoints.all(), tokens, direct, environment);
         startCheck = settings.embedded().isPresent()
                 ? Optional.empty()
-                : Optional.of(new StartCheck(uris, liveness, settings.transport().connectTimeout()));
+                : Optional.of(
+                        new StartCheck(uris, liveness, settings.transport().connectTimeout()));
         var exchange = new JudgedExchange(direct, liveness);
         dispatcher = new Dispatcher(settings.transport(), endpoints, tokens, exchange, environment);
         requests = new Requests(

@@ -128,7 +128,9 @@ class NoClusterIT {
             var settings = new Properties();
             settings.put("concord.client.preset", "local");
             settings.put("concord.client.endpoints", endpoint);
-            settings.put("concord.client.token-file", Files.writeString(token, "unknown").toString());
+            settings.put(
+                    "concord.client.token-file",
+                    Files.writeString(token, "unknown").toString());
             settings.put("concord.client.timeout-millis", Long.toString(TIMEOUT.toMillis()));
             settings.put("concord.client.connect-timeout-millis", Integer.toString(connectMillis));
             var manager = provider.getCacheManager(null, null, settings);
@@ -143,7 +145,9 @@ class NoClusterIT {
             hibernate.getProperties().put("hibernate.javax.cache.cache_manager", manager);
             sessions = hibernate.buildSessionFactory();
             context.register(Caching.class, Offers.class);
-            context.registerBean(ConcordCacheManager.class, () -> ConcordCacheManager.builder(manager).build());
+            context.registerBean(
+                    ConcordCacheManager.class,
+                    () -> ConcordCacheManager.builder(manager).build());
             context.registerBean(JpaTransactionManager.class, () -> new JpaTransactionManager(sessions));
             context.refresh();
             offers = context.getBean(Offers.class);
@@ -163,7 +167,11 @@ class NoClusterIT {
             rename("Emma");
 
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(TIMEOUT);
-            assertThat(warnings).extracting(LogRecord::getMessage).singleElement().asString().contains("runs uncached", remedy);
+            assertThat(warnings)
+                    .extracting(LogRecord::getMessage)
+                    .singleElement()
+                    .asString()
+                    .contains("runs uncached", remedy);
             assertThat(warnings.get(0).getThrown()).isNull();
         }
 

@@ -46,14 +46,15 @@ final class Shop {
                 return;
             }
             if (System.nanoTime() - deadline > 0) {
-                throw CommandFailure.local(
-                        "instance " + name + " has not started within " + TIMEOUT.toMinutes() + " minutes." + endOfLog());
+                throw CommandFailure.local("instance " + name + " has not started within " + TIMEOUT.toMinutes()
+                        + " minutes." + endOfLog());
             }
         }
         if (isStopped || process.exitValue() == INTERRUPTED) {
             throw new InterruptedException();
         }
-        throw CommandFailure.local("instance " + name + " has ended with exit code " + process.exitValue() + "." + endOfLog());
+        throw CommandFailure.local(
+                "instance " + name + " has ended with exit code " + process.exitValue() + "." + endOfLog());
     }
 
     URI uri(String path) {

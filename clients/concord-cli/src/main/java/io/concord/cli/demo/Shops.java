@@ -35,7 +35,8 @@ final class Shops implements AutoCloseable {
         return start(name, "caffeine", "--spring.cache.type=caffeine");
     }
 
-    private synchronized Shop start(String name, String database, String cache) throws IOException, InterruptedException {
+    private synchronized Shop start(String name, String database, String cache)
+            throws IOException, InterruptedException {
         if (isClosed) {
             throw new InterruptedException();
         }

@@ -1,10 +1,10 @@
 package io.concord.cache.local;
 
-import io.concord.jcache.api.Outage;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.ErrorCode;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
 import io.concord.spi.Failures;
 import java.util.HashMap;

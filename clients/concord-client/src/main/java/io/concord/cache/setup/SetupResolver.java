@@ -1,6 +1,5 @@
 package io.concord.cache.setup;
 
-import io.concord.settings.LocalPreset;
 import io.concord.core.protocol.Durations;
 import io.concord.core.protocol.client.InstanceReport.Setting;
 import io.concord.jcache.api.CachePatterns;
@@ -10,6 +9,7 @@ import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.Values;
 import io.concord.settings.CacheOptions;
+import io.concord.settings.LocalPreset;
 import io.concord.settings.NearSettings;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -296,7 +296,8 @@ public final class SetupResolver {
                         + "' is to be stored by reference, but the entries of a cluster are stored by value. Set " + key
                         + "=local if the application can load its values again, or " + key
                         + "=shared if it holds state, such as sessions or counters"));
-        return place == Values.LOCAL && (!isState() || client.values().ofCaches().containsKey(name));
+        return place == Values.LOCAL
+                && (!isState() || client.values().ofCaches().containsKey(name));
     }
 
     /** Notes a call of JCache's own interface that uses the entries of the cluster. */

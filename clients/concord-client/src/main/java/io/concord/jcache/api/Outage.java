@@ -1,8 +1,8 @@
 package io.concord.jcache.api;
 
-import io.concord.spi.NoClusterException;
 import io.concord.core.protocol.ErrorCode;
 import io.concord.spi.Failures;
+import io.concord.spi.NoClusterException;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -91,9 +91,10 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
             return;
         }
         warn(
-                settings.filter(
-                        name -> !OF_JCACHE.matcher(name.replaceAll("[.-]", "")).matches())
-.filter(name -> !(name.endsWith("statistics") && NearCacheKeys.disablesStatistics(environment))),
+                settings.filter(name ->
+                                !OF_JCACHE.matcher(name.replaceAll("[.-]", "")).matches())
+                        .filter(name ->
+                                !(name.endsWith("statistics") && NearCacheKeys.disablesStatistics(environment))),
                 "JCache takes only expiry, sizes, values, contents, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");
         warn(
                 ConcordCacheProperties.in(environment).caches().keySet().stream()

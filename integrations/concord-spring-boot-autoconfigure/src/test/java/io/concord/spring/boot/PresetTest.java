@@ -12,9 +12,7 @@ import io.concord.jcache.api.Values;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.ConcordSpringCache;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.management.CacheStatisticsMXBean;
@@ -45,38 +43,45 @@ class PresetTest {
 
             var cache = prices(context).getNativeCache();
             assertThat(cache.resultMode(Optional.empty(), Optional.empty())).isEqualTo(new ResultMode(values, outage));
-            assertThat(cache.unwrap(CacheStatisticsMXBean.class).getCacheMisses()).isEqualTo(misses);
+            assertThat(cache.unwrap(CacheStatisticsMXBean.class).getCacheMisses())
+                    .isEqualTo(misses);
         });
     }
 
     @Test
     void local_values_expire_after_an_hour_and_entries_in_the_cluster_stay(EmbeddedConcord store) {
-        APPLICATION.withPropertyValues("concord.cache.caches.offers.values=shared").run(context -> {
-            var manager = context.getBean(CacheManager.class);
-            var sessions = manager.createCache("sessions", new MutableConfiguration<>());
-            var pages = manager.createCache("pages", new MutableConfiguration<>().setStoreByValue(false));
-            var offers = requireNonNull(context.getBean(ConcordCacheManager.class).getCache("offers"));
-            sessions.put("alice", "logged in");
-            offers.put("alice", "tea");
-            pages.put("home", "welcome");
-            await().until(() -> prices(context).get("tea", Object::new) != null && prices(context).get("tea") != null);
+        APPLICATION
+                .withPropertyValues("concord.cache.caches.offers.values=shared")
+                .run(context -> {
+                    var manager = context.getBean(CacheManager.class);
+                    var sessions = manager.createCache("sessions", new MutableConfiguration<>());
+                    var pages = manager.createCache("pages", new MutableConfiguration<>().setStoreByValue(false));
+                    var offers = requireNonNull(
+                            context.getBean(ConcordCacheManager.class).getCache("offers"));
+                    sessions.put("alice", "logged in");
+                    offers.put("alice", "tea");
+                    pages.put("home", "welcome");
+                    await().until(() -> prices(context).get("tea", Object::new) != null
+                            && prices(context).get("tea") != null);
 
-            store.advance(Duration.ofMinutes(61));
+                    store.advance(Duration.ofMinutes(61));
 
-            assertThat(prices(context).get("tea")).isNull();
-            assertThat(pages.get("home")).isNull();
-            assertThat(sessions.get("alice")).isEqualTo("logged in");
-            assertThat(offers.get("alice", String.class)).isEqualTo("tea");
-        });
+                    assertThat(prices(context).get("tea")).isNull();
+                    assertThat(pages.get("home")).isNull();
+                    assertThat(sessions.get("alice")).isEqualTo("logged in");
+                    assertThat(offers.get("alice", String.class)).isEqualTo("tea");
+                });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"concord.cache.preset", "concord.client.preset"})
     void a_wrong_value_stops_the_start(String key) {
-        APPLICATION.withPropertyValues(key + "=fast").run(context -> assertThat(context)
-                .getFailure()
-                .rootCause()
-                .hasMessageContainingAll(key, "'fast'", "must be local or none"));
+        APPLICATION
+                .withPropertyValues(key + "=fast")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll(key, "'fast'", "must be local or none"));
     }
 
     private static ConcordSpringCache prices(ApplicationContext context) {
