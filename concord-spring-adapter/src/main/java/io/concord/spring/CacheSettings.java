@@ -264,7 +264,7 @@ public record CacheSettings(
         return changed(copy -> copy.staleMaxAge = Optional.of(age));
     }
 
-    /** Chooses the place of the values, see {@code docs/caches/local-caches.md}. */
+    /** Chooses the place of the values, see {@code docs/shared/when-to-share.md}. */
     public CacheSettings withValues(Values place) {
         return changed(copy -> copy.values = Optional.of(place));
     }

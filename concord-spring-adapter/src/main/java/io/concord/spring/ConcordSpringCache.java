@@ -35,7 +35,7 @@ import org.springframework.util.ClassUtils;
  * wait for the cluster, at most {@code concord.client.timeout-millis}, unless {@link CacheSettings#awaitWrites} says otherwise.
  *
  * <p>With {@link #isLocal local values}, each JVM keeps and loads its own objects, for any key. See {@code
- * docs/caches/local-caches.md}.
+ * docs/shared/when-to-share.md}.
  */
 public class ConcordSpringCache extends AbstractValueAdaptingCache {
     final MethodCache methods;

@@ -1,6 +1,7 @@
 package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.concord.cli.Concord;
 import io.concord.config.ConfigKey;
@@ -11,8 +12,10 @@ import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.watch.WatchFrame;
 import io.concord.core.protocol.watch.WatchFrameReader;
 import io.concord.settings.ClientKey;
+import io.concord.settings.ClientSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -159,6 +163,25 @@ class DocumentsTest {
                         : variables.contains(name));
     }
 
+    /** The name of a cache can be any text, so only a whole line of an example shows where its setting begins. */
+    @Test
+    void every_setting_of_a_single_cache_in_an_example_exists() throws IOException {
+        var settings = settings();
+        for (var page : Runbook.documents()) {
+            var shown = new Properties();
+            shown.load(new StringReader(String.join("", Examples.all(page, "properties"))));
+            var ofClient = new Properties();
+            for (var key : shown.stringPropertyNames()) {
+                if (key.startsWith("concord.cache.caches")) {
+                    assertThat("concord.cache.defaults" + key.substring(key.lastIndexOf('.'))).as("%s in %s", key, page).isIn(settings);
+                } else if (key.startsWith("concord.client.caches")) {
+                    ofClient.setProperty(key, shown.getProperty(key));
+                }
+            }
+            assertThatCode(() -> ClientSettings.read(ClientSettings.DEFAULT_URI, ofClient, ClassLoader.getPlatformClassLoader())).as(page).doesNotThrowAnyException();
+        }
+    }
+
     @Test
     void every_command_and_option_in_the_documents_exists() throws IOException {
         var options = commands("", COMMANDS)
@@ -248,17 +271,14 @@ class DocumentsTest {
         }
     }
 
-    /** {@code JavaClientIT} runs the code of other pages. */
+    /** {@link GuideExamplesIT} compiles the code of the other guides. */
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/start/first-cached-method.md",
                 "docs/reference/spring-caches.md",
                 "docs/reference/spring-session.md",
                 "docs/caches/sessions.md",
-                "docs/caches/spring.md",
-                "docs/coordination/spring-coordination.md",
-                "docs/coordination/discovery.md"
+                "docs/coordination/spring-coordination.md"
             })
     void all_code_for_spring_is_part_of_compiled_classes(String document) throws IOException {
         var compiled = new ArrayList<String>();

@@ -29,6 +29,15 @@ public final class Examples {
         return blocks;
     }
 
+    /** Returns the code blocks of one language, including those that are indented in a list. The result may be empty. */
+    static List<String> all(String document, String language) throws IOException {
+        return Pattern.compile("(?ms)^ *```" + Pattern.quote(language) + "\n(.*?)^ *```")
+                .matcher(Files.readString(Runbook.file(document)))
+                .results()
+                .map(block -> block.group(1).strip() + "\n")
+                .toList();
+    }
+
     /** Returns the bytes of each block of {@code hex}. Two blanks separate the bytes of a line from its explanation. */
     public static List<byte[]> bytes(String document) throws IOException {
         return of(document, "hex").stream()

@@ -22,7 +22,7 @@ import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the rate limit of {@code docs/caches/jcache.md}, which two clients share. */
+/** Tests the rate limit of {@code docs/shared/counters.md}, which two clients share. */
 @OnEmbeddedHost
 class RateLimitIT {
     private static final int THREADS = 8;
@@ -88,7 +88,7 @@ class RateLimitIT {
         var source = Files.readString(Runbook.file("it-tests/src/test/java/io/concord/it/RateLimitIT.java"));
         var limit = source.substring(source.indexOf("Cache<String, byte[]> buckets"), source.indexOf("return limits."));
 
-        assertThat(Examples.of("docs/caches/jcache.md", "java"))
+        assertThat(Examples.of("docs/shared/counters.md", "java"))
                 .anyMatch(example -> withoutSpaces(example).startsWith(withoutSpaces(limit)));
     }
 

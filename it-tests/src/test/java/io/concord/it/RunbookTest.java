@@ -61,8 +61,8 @@ class RunbookTest {
             Map.entry("docs/start/getting-started.md", Map.of("Getting started", DevCommandIT.class)),
             Map.entry(
                     "README.md",
-                    // The other block below this heading is the build itself.
-                    Map.of("Install, run and test", DevCommandIT.class)));
+                    // The other block below the first heading is the build itself.
+                    Map.of("Install, run and test", DemoIT.class, "Run a cluster", DevCommandIT.class)));
 
     @Test
     void every_block_of_commands_is_run_by_a_test() throws IOException {
@@ -83,7 +83,7 @@ class RunbookTest {
 
         assertThat(made).hasSize(4);
         assertThat(made.get(0)).hasSize(3).allMatch(line -> line.startsWith("keytool "));
-        assertThat(Runbook.of("README.md").headings()).containsOnlyKeys("Install, run and test");
+        assertThat(Runbook.of("README.md").headings()).containsOnlyKeys("Install, run and test", "Run a cluster");
     }
 
     @Test

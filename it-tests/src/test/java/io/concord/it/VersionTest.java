@@ -17,6 +17,7 @@ class VersionTest {
     @ValueSource(
             strings = {
                 "<artifactId>concord-[a-z0-9-]+</artifactId>\\s*<version>(\\d[^<]*)",
+                "io\\.concord:concord-[a-z0-9-]+:(\\d[\\w.-]*)",
                 "concord-[a-z-]+-(\\d+\\.[\\w.-]+)\\.jar"
             })
     void dependencies_and_jars_have_the_version_of_the_build(String pattern) throws IOException {

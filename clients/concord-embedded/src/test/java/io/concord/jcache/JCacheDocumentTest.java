@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the code in docs/caches/jcache.md works. {@code RateLimitIT} tests that for rate limits. */
+/** Tests that the code in docs/shared/shared-jcache.md works. */
 @ConcordTest
 class JCacheDocumentTest {
     private static final Pattern CODE = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
@@ -77,7 +77,7 @@ class JCacheDocumentTest {
     void the_page_shows_these_examples() throws IOException {
         var source =
                 withoutSpaces(Files.readString(Path.of("src/test/java/io/concord/jcache/JCacheDocumentTest.java")));
-        var page = Files.readString(Path.of("../../docs/caches/jcache.md")).split("\n## Rate limits\n", 2)[0];
+        var page = Files.readString(Path.of("../../docs/shared/shared-jcache.md"));
         var shown = CODE.matcher(page)
                 .results()
                 .map(block -> withoutSpaces(block.group(1)))

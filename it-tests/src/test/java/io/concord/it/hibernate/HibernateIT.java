@@ -82,14 +82,12 @@ class HibernateIT {
     /** Writes the documented files without the endpoints and the token, which the environment sets. */
     private void configure(Path files, boolean shared) throws IOException {
         var documented = Examples.of(DOCUMENT, "properties");
-        Files.writeString(files.resolve("hibernate.properties"), documented.get(0));
-        var filter = documented.stream()
-                .filter(block -> block.contains("serial-filter"))
-                .findFirst()
-                .orElseThrow();
+        // The first block is for Spring Boot.
+        Files.writeString(files.resolve("hibernate.properties"), documented.get(1));
+        var filter = Examples.of("docs/reference/hibernate-reference.md", "properties").get(0);
         Files.writeString(
                 files.resolve("concord.properties"),
-                (shared ? filter : documented.get(1))
+                (shared ? filter : documented.get(2))
                         .replaceAll("(?m)^concord.client.(endpoints|token-file)=.*\n", ""));
     }
 

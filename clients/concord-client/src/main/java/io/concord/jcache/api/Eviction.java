@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * Says whether a cache makes room by evicting entries, and at which size. An empty setting stays as it is in the cluster. The
- * operator's settings of the namespace override these, see {@code docs/caches/making-room.md}.
+ * operator's settings of the namespace override these, see {@code docs/shared/memory.md}.
  *
  * @param evictable if empty, a limit makes the cache evictable. A cache that is not evictable refuses writes at its limit
  * @param maxEntries limit of the number of entries; 0 removes it

@@ -67,7 +67,7 @@ final class EhcacheReader {
             LOG.log(
                     Level.WARNING,
                     "Concord ignores these parts of " + file + ": " + String.join(", ", ignored)
-                            + "; see docs/caches/ehcache.md");
+                            + "; see docs/reference/ehcache-reference.md");
         }
         return new EhcacheFile(declared, templatesOfCaches, defaultTemplate, switches);
     }

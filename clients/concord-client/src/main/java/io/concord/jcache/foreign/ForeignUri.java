@@ -68,7 +68,7 @@ public record ForeignUri(URI uri, ClassLoader loader) {
         var problem = "Concord cannot use the manager's URI " + this + ": " + reason + ". ";
         var setting = ClientKey.IGNORE_FOREIGN_URI.key() + "=true";
         var advice = "Set expiry and sizes with " + ForeignSettings.key("NAME", "time-to-live")
-                + " and max-entries; see docs/caches/ehcache.md";
+                + " and max-entries; see docs/reference/ehcache-reference.md";
         if (settings.ignoresForeignUri()) {
             LOG.log(Level.INFO, problem + "The manager ignores the URI. " + advice);
         } else if (settings.hasEndpointsProperty()) {

@@ -34,7 +34,7 @@ class RecommendedSettingsTest {
     void all_pages_recommend_the_same_settings() throws IOException {
         assertThat(block("README.md", 0))
                 .isEqualTo(block("docs/start/first-cached-method.md", 0))
-                .isEqualTo(block("docs/caches/move-caches.md", 0));
+                .isEqualTo(block("docs/caches/settings.md", 0));
     }
 
     @Test
@@ -54,8 +54,8 @@ class RecommendedSettingsTest {
     }
 
     @Test
-    void two_more_lines_share_one_cache() throws IOException {
-        runTwoInstances(block("README.md", 0) + block("docs/caches/local-caches.md", 1), (first, second) -> {
+    void one_cache_can_be_shared_beside_the_preset() throws IOException {
+        runTwoInstances(block("README.md", 0) + block("docs/shared/when-to-share.md", 0), (first, second) -> {
             first.offerFor("alice");
             // This call waits until the result is stored.
             var offer = first.offerFor("alice");
