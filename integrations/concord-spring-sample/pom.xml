@@ -13,6 +13,11 @@
   <name>Concord Spring sample</name>
   <description>The Spring Boot application of the manual, whose instances have local caches.</description>
 
+  <properties>
+    <!-- The key of @CacheEvict names a parameter. The profile quick drops the compiler's arguments. -->
+    <maven.compiler.parameters>true</maven.compiler.parameters>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <!-- First, so that all modules use the same JUnit. -->
