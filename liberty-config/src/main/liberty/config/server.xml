@@ -5,15 +5,18 @@
     <feature>jsonp-2.1</feature>
     <feature>websocket-2.2</feature>
     <feature>cdi-4.1</feature>
-    <feature>appSecurity-6.0</feature>
+    <feature>transportSecurity-1.0</feature>
     <feature>mpConfig-3.1</feature>
-    <feature>mpJwt-2.1</feature>
     <feature>mpHealth-4.0</feature>
     <feature>mpMetrics-5.1</feature>
     <feature>bells-1.0</feature>
     <!-- Part of Concord, in usr/extension: keeps some messages of Open Liberty out of the logs, see 'logging' below. -->
     <feature>usr:concordMessages-1.0</feature>
   </featureManager>
+
+  <!-- For a node without an identity provider, concord-server sets this to no-logins.xml. Open Liberty then creates no LTPA keys. -->
+  <variable name="logins.file" defaultValue="logins.xml"/>
+  <include location="${logins.file}"/>
 
   <!-- Environment variables override these defaults: CONCORD_HTTP_PORT sets concord.http.port. -->
   <variable name="concord.http.host" defaultValue="127.0.0.1"/>
@@ -71,8 +74,8 @@
   <!-- Ignores headers in which a client or proxy claims another port, address or certificate for a request. -->
   <httpDispatcher enableWelcomePage="false" trustedHeaderOrigin="none" trustedSensitiveHeaderOrigin="none"/>
 
-  <!-- Open Liberty creates this key store at its first start. Concord then writes the configured key, its certificate and
-       the authorities of client certificates into it, after it has checked them. -->
+  <!-- Concord writes the configured key, its certificate and the authorities of client certificates into this key store,
+       after it has checked them. If the file is missing at the start, Open Liberty creates it with a certificate of its own. -->
   <variable name="ltpa_keys_password" defaultValue="${keystore_password}"/>
   <ltpa keysPassword="${ltpa_keys_password}"/>
   <keyStore id="defaultKeyStore" location="${certificates.directory}/https.p12" type="PKCS12" password="${keystore_password}"

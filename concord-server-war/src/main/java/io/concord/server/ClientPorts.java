@@ -1,5 +1,11 @@
 package io.concord.server;
 
+import io.concord.server.certificates.CertificateFileException;
+import io.concord.server.certificates.CertificateSource;
+import io.concord.server.config.HttpsSettings;
+import java.util.Optional;
+import io.concord.server.http.warmup.OwnPort;
+import java.security.cert.X509Certificate;
 import io.concord.server.config.ConfigKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,7 +14,7 @@ import java.net.ServerSocket;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Checks that Open Liberty can open the ports for clients. It does so after the application has started, and would keep running
+ * The ports for clients. Open Liberty opens them after the application has started, and would keep running
  * without a port that it cannot open.
  */
 final class ClientPorts {
@@ -24,6 +30,28 @@ final class ClientPorts {
     static void requireFree(Config config) {
         requireFree(config, ConfigKey.HTTP_HOST, ConfigKey.HTTP_PORT);
         requireFree(config, ConfigKey.HTTPS_HOST, ConfigKey.HTTPS_PORT);
+    }
+
+    /** Returns the HTTPS port if it has the operator's certificate and demands none from clients; otherwise the plain port. */
+    static Optional<OwnPort> forWarmUp(Config config, HttpsSettings https) {
+        return https.certificate()
+                .filter(source -> !value(config, ConfigKey.HTTPS_CLIENT_AUTHENTICATION).equals("required"))
+                .flatMap(ClientPorts::certificate)
+                .flatMap(own -> port(config, ConfigKey.HTTPS_HOST, ConfigKey.HTTPS_PORT, Optional.of(own)))
+                .or(() -> port(config, ConfigKey.HTTP_HOST, ConfigKey.HTTP_PORT, Optional.empty()));
+    }
+
+    private static Optional<X509Certificate> certificate(CertificateSource source) {
+        try {
+            return Optional.of(source.read().chain().get(0));
+        } catch (CertificateFileException beingRenewed) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<OwnPort> port(Config config, ConfigKey host, ConfigKey port, Optional<X509Certificate> certificate) {
+        return Optional.of(new OwnPort(value(config, host), Integer.parseInt(value(config, port)), certificate))
+                .filter(own -> own.port() != DISABLED);
     }
 
     private static void requireFree(Config config, ConfigKey hostKey, ConfigKey portKey) {

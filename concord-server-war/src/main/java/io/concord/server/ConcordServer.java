@@ -1,5 +1,6 @@
 package io.concord.server;
 
+import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.audit.AuditLog;
 import io.concord.server.config.ConfigReader;
 import io.concord.server.config.InvalidConfigurationException;
@@ -60,6 +61,8 @@ public class ConcordServer {
 
     private final StartQueue queue = new StartQueue(System::nanoTime);
 
+    private final WarmUp warmUp = new WarmUp(Duration.ofSeconds(30));
+
     private @Nullable Node node;
 
     /** Starts the node. If that fails, logs the reason in one message, and ends the process if it is the shipped server. */
@@ -78,6 +81,7 @@ public class ConcordServer {
                         "concord.auth.enabled is false: every client that can reach this node can read and change all data");
             }
             if (ShippedServer.isRunning()) {
+                ends.push(ConsoleEvents.show()::close);
                 warnOfDeserialization();
                 ClientPorts.requireFree(ConfigProvider.getConfig());
             }
@@ -99,6 +103,13 @@ public class ConcordServer {
             ends.push(EarlyEnd.of("concord-watch-shutdown", built::endWatches)::close);
             ends.push(EarlyEnd.of("concord-connection-shutdown", built::endConnections)::close);
             LastServlet.expect(context, built.member().pauses(), queue);
+            if (ShippedServer.isRunning()) {
+                ends.push(warmUp::close);
+                warmUp.start(
+                        ClientPorts.forWarmUp(ConfigProvider.getConfig(), read.https()),
+                        callers().warmUpToken(),
+                        () -> built.member().cluster().status().confirmed());
+            }
             built.start();
             measure(built, gauges);
         } catch (InvalidConfigurationException | NodeStartException | UncheckedIOException e) {
@@ -193,6 +204,12 @@ public class ConcordServer {
     RecentPause recentPause() {
         var pauses = started(node).member().pauses();
         return () -> queue.waitNanos() > 0 ? Optional.of("this node is slow after its start") : pauses.causeNow();
+    }
+
+    @Produces
+    @Singleton
+    WarmUp warmUp() {
+        return warmUp;
     }
 
     @Produces

@@ -25,6 +25,12 @@ import java.util.concurrent.TimeUnit;
  * @param container notified of every change
  */
 public record ContainerStores(Path directory, String password, Reload container) {
+    /** Variable of server.xml with the directory. Not a setting. */
+    public static final String DIRECTORY_VARIABLE = "certificates.directory";
+
+    /** Variable with the password. The start script generates it. */
+    public static final String PASSWORD_VARIABLE = "keystore_password";
+
     /** Holds the key and the certificate of the port, and the authorities whose client certificates are accepted. */
     static final String FILE = "https.p12";
 
@@ -89,6 +95,13 @@ public record ContainerStores(Path directory, String password, Reload container)
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CertificateFileException("the server is stopping", e);
+        }
+    }
+
+    /** Writes the key store before the container's first start, so that the container creates no certificate of its own. */
+    public void createIfMissing(CertificateSource source) throws CertificateFileException {
+        if (!Files.exists(directory.resolve(FILE))) {
+            install(source.read(), List.of());
         }
     }
 

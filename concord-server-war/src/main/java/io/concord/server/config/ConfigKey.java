@@ -124,7 +124,7 @@ public enum ConfigKey {
         return environmentName(key);
     }
 
-    static String environmentName(String key) {
+    public static String environmentName(String key) {
         return key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
     }
 }

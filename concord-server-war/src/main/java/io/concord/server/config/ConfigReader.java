@@ -1,5 +1,6 @@
 package io.concord.server.config;
 
+import java.util.function.Function;
 import io.concord.core.model.Limits;
 import io.concord.server.audit.AuditKind;
 import io.concord.server.audit.AuditSettings;
@@ -62,6 +63,11 @@ public final class ConfigReader {
             OwnServerReader.check(values);
         }
         return new ConfigReader(values, true).read();
+    }
+
+    /** Like {@link #read(Config)}, without MicroProfile Config. */
+    public static NodeConfig read(Function<String, Optional<String>> source, Iterable<String> names) {
+        return new ConfigReader(new ConfigValues(source, names), true).read();
     }
 
     /**

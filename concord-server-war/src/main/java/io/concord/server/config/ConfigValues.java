@@ -31,8 +31,12 @@ final class ConfigValues {
     }
 
     ConfigValues(Map<String, String> settings) {
-        this.source = key -> Optional.ofNullable(settings.get(key));
-        this.names = settings.keySet();
+        this(key -> Optional.ofNullable(settings.get(key)), settings.keySet());
+    }
+
+    ConfigValues(Function<String, Optional<String>> source, Iterable<String> names) {
+        this.source = source;
+        this.names = names;
     }
 
     /** Returns the names of everything that is set. */

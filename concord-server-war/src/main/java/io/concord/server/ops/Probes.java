@@ -1,5 +1,6 @@
 package io.concord.server.ops;
 
+import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterStatus;
@@ -20,16 +21,18 @@ public class Probes {
     private final long lagEntriesMax;
     private final Supplier<Optional<String>> tokensAlarm;
     private final RecentPause pause;
+    private final WarmUp warmUp;
 
     /** @param data texts and whole numbers */
     record Result(String name, boolean isUp, Map<String, Object> data) {}
 
     @Inject
-    public Probes(Cluster cluster, NodeConfig config, TokenAlarm tokensAlarm, RecentPause pause) {
+    public Probes(Cluster cluster, NodeConfig config, TokenAlarm tokensAlarm, RecentPause pause, WarmUp warmUp) {
         this.cluster = cluster;
         this.lagEntriesMax = config.readyLagEntriesMax();
         this.tokensAlarm = tokensAlarm;
         this.pause = pause;
+        this.warmUp = warmUp;
     }
 
     Result live() {
@@ -95,6 +98,9 @@ public class Probes {
         }
         if (lag.isEmpty()) {
             return "waiting to hear from the leader how far behind this node is";
+        }
+        if (warmUp.delaysReadiness()) {
+            return "loading the code for requests";
         }
         return pause.describe()
                 .map(cause -> cause + ", and refuses writes that may have waited")

@@ -1,5 +1,13 @@
 package io.concord.server.service;
 
+import io.concord.core.model.EntryName;
+import io.concord.core.access.Grant;
+import io.concord.core.model.Key;
+import io.concord.core.access.KeyPattern;
+import java.util.List;
+import java.util.Map;
+import io.concord.core.model.Namespace;
+import io.concord.core.access.NamespacePattern;
 import io.concord.core.access.Access;
 import io.concord.core.access.Identity;
 import io.concord.core.access.Permission;
@@ -43,6 +51,15 @@ public record Caller(
         BooleanSupplier providerKeyRemoved) {
     /** Every caller if {@code concord.auth.enabled=false}. */
     public static final Caller ANONYMOUS = new Caller(new Author("", "anonymous"), Set.of(Role.ADMIN));
+
+    /** An entry in a namespace that does not exist, so that no statistics count its reads. */
+    public static final EntryName WARM_UP_ENTRY = new EntryName(new Namespace("concord-warm-up"), new Key("none"));
+
+    /** This node, when it sends requests to itself before it is ready. Its only grant is to read {@link #WARM_UP_ENTRY}. */
+    public static final Caller WARM_UP = new Caller(
+            new Identity(new Author("urn:concord:node", "warm-up"), Set.of(), Map.of(),
+                    List.of(new Grant(new NamespacePattern(WARM_UP_ENTRY.namespace().toString()), new KeyPattern(WARM_UP_ENTRY.key().text()), Set.of(Verb.READ)))),
+            Optional.empty(), Optional.empty());
 
     /** Creates a caller that has roles, but no claims or grants of its own. */
     public Caller(Author author, Optional<Token> token, Set<Role> roles, Optional<Instant> expiresAt) {
@@ -89,6 +106,12 @@ public record Caller(
     public Caller named(String other) {
         var shown = other.equals(author().subject()) ? "" : AuthorName.of(other);
         return new Caller(identity, token, key, expiresAt, auditRecord, reason, shown, providerKeyRemoved);
+    }
+
+    // Justification: compares references, so that no token can pass for the warm-up, whatever its claims are.
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isWarmUp() {
+        return identity == WARM_UP.identity;
     }
 
     public Author author() {

@@ -1,5 +1,8 @@
 package io.concord.server.ops;
 
+import io.concord.server.http.warmup.OwnPort;
+import io.concord.server.http.warmup.WarmUp;
+import io.concord.server.http.callers.WarmUpToken;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.server.audit.AuditSettings;
@@ -34,7 +37,8 @@ class NodeHealthTest {
     private final FakeCluster cluster = new FakeCluster();
     private Optional<String> tokensAlarm = Optional.empty();
     private Optional<String> pause = Optional.empty();
-    private final NodeHealth health = new NodeHealth(new Probes(cluster, config(), () -> tokensAlarm, () -> pause));
+    private final WarmUp warmUp = new WarmUp(Duration.ofHours(1));
+    private final NodeHealth health = new NodeHealth(new Probes(cluster, config(), () -> tokensAlarm, () -> pause, warmUp));
 
     @BeforeAll
     static void answerInPlaceOfTheContainer() {
@@ -44,6 +48,16 @@ class NodeHealthTest {
     @AfterAll
     static void answerNoMore() {
         HealthCheckResponse.setResponseProvider(null);
+    }
+
+    @Test
+    void a_node_is_not_ready_during_its_warm_up() {
+        try (warmUp) {
+            warmUp.start(Optional.of(new OwnPort("*", 0, Optional.empty())), new WarmUpToken(), () -> false);
+
+            assertThat(health.ready().call().getData().orElseThrow()).containsEntry("reason", "loading the code for requests");
+        }
+        assertThat(health.ready().call().getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
     }
 
     @Test

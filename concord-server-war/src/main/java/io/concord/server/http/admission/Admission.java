@@ -88,7 +88,7 @@ public class Admission {
      */
     public Admitted admit(Caller caller, String address, long bodyBytes, Function<Caller, Optional<Object>> reserve) {
         var identity = RateLimitedIdentity.of(config, caller, address);
-        var account = limits.admit(identity, () -> reserve.apply(caller));
+        var account = caller.isWarmUp() ? Account.UNLIMITED : limits.admit(identity, () -> reserve.apply(caller));
         account.chargeBytes(bodyBytes);
         return new Admitted(caller, identity, account);
     }

@@ -50,6 +50,9 @@ public final class CallReport {
     }
 
     private void finished(int status, @Nullable ErrorCode error, long revision) {
+        if (auditRecord.isOfWarmUp()) {
+            return;
+        }
         var code = error == null ? null : error.code();
         auditRecord.finished(status, code, revision);
         if (error == null && auditRecord.isOnlyForLoans()) {

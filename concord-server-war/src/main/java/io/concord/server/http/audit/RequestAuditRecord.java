@@ -106,6 +106,10 @@ public final class RequestAuditRecord implements AuditRecord {
         keepsLoans = true;
     }
 
+    synchronized boolean isOfWarmUp() {
+        return caller != null && caller.isWarmUp();
+    }
+
     synchronized boolean isOnlyForLoans() {
         return keepsLoans;
     }

@@ -35,6 +35,7 @@ public final class Callers {
     private final IdentityProvider provider;
     private final Clock clock;
     private final CallerCache cache = new CallerCache(TOKENS_MAX);
+    private final WarmUpToken warmUp = new WarmUpToken();
 
     public Callers(
             AccessSettings access,
@@ -107,7 +108,14 @@ public final class Callers {
         return asking;
     }
 
+    public WarmUpToken warmUpToken() {
+        return warmUp;
+    }
+
     private Caller known(HttpServletRequest request, HttpServletResponse response) {
+        if (warmUp.isIn(request)) {
+            return Caller.WARM_UP;
+        }
         if (!access.enabled()) {
             CrossSite.refuse(request);
             return Caller.ANONYMOUS;

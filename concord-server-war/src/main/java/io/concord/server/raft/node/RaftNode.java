@@ -243,6 +243,8 @@ public final class RaftNode implements AutoCloseable {
         }
         if (isAlone()) {
             member.campaign();
+        } else {
+            threads.periodicJobs().every(REPORT_MILLIS, "voters", new VoterWatch(member::status)::look);
         }
         pauses.begin();
         // Not on threads.pulse(): its other jobs send messages, and a hanging peer can hold them up.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Account {
     /** The account of identities without a rate limit. */
-    static final Account UNLIMITED = new Account(null, null);
+    public static final Account UNLIMITED = new Account(null, null);
 
     private final @Nullable Bucket requests;
     private final @Nullable Bucket bytes;

@@ -23,13 +23,16 @@ record ConsoleLog(Path file) {
                     "\\bERROR\\b|\\bCWW[A-Z0-9]+E:|\\bSEVERE\\b|\\bconcord\\.[a-z]+[.-]|^Error:")
             .asPredicate();
 
+    /** An event such as an election. The name of its logger looks like a key. */
+    private static final Predicate<String> EVENT = Pattern.compile("^\\[[^]]+] \\w+ \\S+ +A ").asPredicate();
+
     /** Returns the last lines that report an error, or the last lines of any kind if none does. */
     List<String> meaningfulLines() {
         List<String> lines = tail().lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .toList();
-        List<String> errors = lines.stream().filter(MEANINGFUL).toList();
+        List<String> errors = lines.stream().filter(MEANINGFUL.and(EVENT.negate())).toList();
         return last(errors.isEmpty() ? lines : errors);
     }
 

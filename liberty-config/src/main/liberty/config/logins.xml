@@ -1,0 +1,7 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<server description="The features with which Open Liberty verifies the tokens of an identity provider">
+  <featureManager>
+    <feature>appSecurity-6.0</feature>
+    <feature>mpJwt-2.1</feature>
+  </featureManager>
+</server>
