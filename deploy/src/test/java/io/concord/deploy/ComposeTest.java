@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the compose file: the configuration of its nodes, and the files and names that it refers to. {@code ContainerIT} starts
+ * Tests the compose file: the configuration of its nodes, and the files and names that it refers to. {@code ComposeIT} starts
  * the nodes.
  */
 class ComposeTest {

@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks the files and names in the Containerfile. {@code ContainerIT} starts the image. */
+/** Checks the files and names in the Containerfile. {@code ImageIT} builds and starts the image. */
 class ContainerfileTest {
     private String recipe = "";
 
@@ -35,9 +35,9 @@ class ContainerfileTest {
     void the_image_contains_the_command_line() {
         assertThat(recipe)
                 .contains("-pl liberty-config,clients/concord-cli -am package && deploy/make-archive\n")
-                .contains("COPY --from=build /src/deploy/target/concord/lib/ /opt/concord/lib/\n")
-                .contains("COPY --from=build /src/deploy/target/concord/bin/ /opt/concord/bin/\n")
-                .contains("ln -s /opt/concord/bin/concord /usr/local/bin/concord");
+                .contains("COPY --from=archive /lib/ /opt/concord/lib/\n")
+                .contains("COPY --from=archive /bin/ /opt/concord/bin/\n")
+                .contains("FROM scratch AS archive\nCOPY --from=build /src/deploy/target/concord/ /\n");
         for (var script : List.of("bin/concord", "bin/concord-nightly-backup", "deploy/make-archive")) {
             assertThat(Project.HOME.resolve(script)).isExecutable();
         }
@@ -52,7 +52,7 @@ class ContainerfileTest {
 
     @Test
     void the_image_contains_the_licences_and_the_list_of_components() {
-        assertThat(recipe).contains("COPY --from=build /src/deploy/target/concord/licences/ /opt/concord/licences/\n");
+        assertThat(recipe).contains("COPY --from=archive /licences/ /opt/concord/licences/\n");
     }
 
     /** The base image for OpenJ9 has an Open Liberty of its own, which is replaced. */
@@ -62,7 +62,7 @@ class ContainerfileTest {
                 .containsSubsequence(
                         "FROM ${RUNTIME_IMAGE}",
                         "rm -rf /opt/ol/wlp ",
-                        "COPY --from=build /src/deploy/target/concord/wlp/ /opt/ol/wlp/\n",
+                        "COPY --from=archive /wlp/ /opt/ol/wlp/\n",
                         "COPY deploy/container/jvm.options /opt/ol/wlp/usr/servers/concord/jvm.options\n")
                 .doesNotContainPattern("open-liberty:\\d");
     }

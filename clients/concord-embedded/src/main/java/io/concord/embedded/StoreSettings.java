@@ -12,9 +12,14 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** The settings that a caller has given to a store, and those that follow from its address. */
-record StoreSettings(Map<String, String> given) {
+/**
+ * The settings that a caller has given to a store, and those that follow from its address.
+ *
+ * @param containerToken the token of a {@link ContainerStore}, which listens on all addresses; empty for every other store
+ */
+record StoreSettings(Map<String, String> given, Optional<String> containerToken) {
     static final StoreSettings NONE = new StoreSettings(Map.of());
 
     static final String HOST = "concord.http.host";
@@ -47,12 +52,19 @@ record StoreSettings(Map<String, String> given) {
         }
     }
 
+    StoreSettings(Map<String, String> given) {
+        this(given, Optional.empty());
+    }
+
     /** Returns where the endpoint listens. */
     InetSocketAddress listenAddress() {
         var host = given.getOrDefault(HOST, LOOPBACK);
         var port = given.getOrDefault(PORT, "0");
         if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
             throw new IllegalArgumentException(PORT + " is '" + port + "'; it must be a port, or 0 for a free one");
+        }
+        if (containerToken.isPresent()) {
+            return new InetSocketAddress(Integer.parseInt(port));
         }
         try {
             var address = InetAddress.getByName(host);
@@ -66,7 +78,7 @@ record StoreSettings(Map<String, String> given) {
                 + " loopback only; use 127.0.0.1, or run a cluster for other machines");
     }
 
-    /** Returns the settings of the only member of a cluster, with a new token. */
+    /** Returns the settings of the only member of a cluster, with its token. */
     ServerSettings ofServer(StoreAddress address) {
         var all = new HashMap<>(given);
         all.putIfAbsent("concord.node.id", "n1");
@@ -81,7 +93,7 @@ record StoreSettings(Map<String, String> given) {
                                     all.put(SECRET_FILE, secretFile(directory).toString()),
                             () -> all.put(SECRET, random()));
         }
-        return new ServerSettings(all, random());
+        return new ServerSettings(all, containerToken.orElseGet(StoreSettings::random));
     }
 
     /** Returns the file with the secret that protects the signing keys in the data, and creates it at the first start. */

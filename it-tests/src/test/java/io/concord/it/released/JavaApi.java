@@ -61,6 +61,7 @@ final class JavaApi {
             "io.concord.client.internal.history",
             "io.concord.client.internal.locks",
             "io.concord.client.internal.services",
+            "io.concord.embedded.ContainerStore",
             "io.concord.embedded.StoresOfThisJvm",
             "io.concord.embedded.bridge",
             "io.concord.embedded.node",

@@ -5,7 +5,7 @@ import io.concord.cli.dev.layout.ClusterDirectory;
 import io.concord.embedded.EmbeddedConcord;
 import java.nio.file.Path;
 
-/** The process of an embedded node. It runs until SIGTERM. */
+/** The process of an embedded node. It runs until SIGTERM. The process of a command never loads the embedded server. */
 public final class EmbeddedNode {
     private EmbeddedNode() {}
 
