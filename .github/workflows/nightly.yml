@@ -33,8 +33,12 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       # Each night has a new seed. A second attempt of a run keeps it.
-      - run: .ci/long ${{ matrix.group }} -Drandom.seed=${{ github.run_id }}
+      # The groups containers and kubernetes need root.
+      - run: sudo -E env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/long ${{ matrix.group }} -Drandom.seed=${{ github.run_id }}
         timeout-minutes: 45
+      # The later steps read the reports and Maven's repository, and do not run as root.
+      - if: always()
+        run: sudo chown -R "$USER" . ~/.m2
       - if: failure()
         uses: actions/upload-artifact@v6
         with:

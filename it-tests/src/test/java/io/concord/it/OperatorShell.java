@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A shell that runs the commands of a document one after the other. It replaces the document's names by local ones and enters
@@ -25,6 +26,7 @@ final class OperatorShell {
     private final Path programs;
     private final Map<String, String> replacements = new LinkedHashMap<>();
     private final List<String> remembered = new ArrayList<>();
+    private UnaryOperator<ProcessBuilder> machine = UnaryOperator.identity();
 
     /** @param directory the working directory of the commands */
     OperatorShell(Path directory, StandIns programs) {
@@ -38,11 +40,18 @@ final class OperatorShell {
         return this;
     }
 
+    /** Runs all later commands on this machine. */
+    OperatorShell on(IsolatedMachine isolated) {
+        machine = isolated::enter;
+        return this;
+    }
+
     /** Returns a shell with the same replacements and variables in another directory. */
     OperatorShell in(Path other) {
         var shell = new OperatorShell(other, programs);
         shell.replacements.putAll(replacements);
         shell.remembered.addAll(remembered);
+        shell.machine = machine;
         return shell;
     }
 
@@ -103,6 +112,6 @@ final class OperatorShell {
         builder.environment().merge("PATH", programs + ":", (path, first) -> first + path);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("HOME", directory.toString());
-        return builder;
+        return machine.apply(builder);
     }
 }

@@ -41,10 +41,18 @@ class RunbookTest {
             Map.entry("docs/operations/existing-liberty-server.md", Map.of("Install", OwnLibertyIT.class)),
             Map.entry(
                     "docs/operations/containers.md",
-                    Map.of(
-                            "Renew the tokens", ComposeRunbookIT.class,
-                            "The image", ComposeRunbookIT.class,
-                            "Install", ComposeRunbookIT.class)),
+                    Map.ofEntries(
+                            Map.entry("The image", ImageIT.class),
+                            Map.entry("One node for development", ImageIT.class),
+                            Map.entry("Use the development node", ImageIT.class),
+                            Map.entry("Install", ComposeIT.class),
+                            Map.entry("Check the cluster", ComposeIT.class),
+                            Map.entry("Connect an application", ComposeIT.class),
+                            Map.entry("Upgrade, and restart", ComposeIT.class),
+                            Map.entry("Replace a disk", ComposeIT.class),
+                            Map.entry("Create the cluster again", ComposeIT.class),
+                            Map.entry("With Prometheus and Grafana", ComposeIT.class),
+                            Map.entry("Renew the tokens", ComposeIT.class))),
             Map.entry(
                     "docs/operations/kubernetes.md",
                     Map.of(
