@@ -14,11 +14,21 @@ image:
   pullPolicy: IfNotPresent
 pullSecrets: []
 
+# See docs/operations/kubernetes-secrets.md.
+secrets:
+  # Generates the certificates and the secret for tokens, and founds the cluster at the first installation. Tools that only
+  # render the chart, such as Argo CD, cannot use this value.
+  generate: false
+  # Lets cert-manager issue and renew the certificates. It works with and without 'generate'.
+  certManager: false
+  # Further host names and IP addresses for the issued certificate, for example those of a load balancer.
+  extraNames: []
+
 cluster:
   # Nodes ignore nodes with another cluster name.
   name: concord
   # Set this to true only for the first installation: --set cluster.bootstrap=true. When all pods are ready, set it back to
-  # false with helm upgrade. This changes the ConfigMap and restarts no pod.
+  # false with helm upgrade. This changes the ConfigMap and restarts no pod. With secrets.generate, leave it false.
   bootstrap: false
   # DNS domain of the Kubernetes cluster.
   domain: cluster.local
@@ -27,11 +37,15 @@ cluster:
 # (truststore.p12) and the passwords (keystore-password, truststore-password). See docs/operations/cluster-tls.md.
 tls:
   secret: concord-tls
+  # Set this to true if the Secret has PEM files instead, which all pods share: tls.crt, tls.key and ca.crt.
+  pem: false
 
 # Certificate for clients. Name of a Secret of the type kubernetes.io/tls, with tls.crt and tls.key. The certificate must
 # contain the names of the Service and of the pods. See docs/operations/tls.md.
 https:
   secret: concord-https
+  # Uses that Secret even with secrets.generate or secrets.certManager. The issued certificate then serves only the members.
+  useSecret: false
   # Name of a ConfigMap with the authorities that sign client certificates, as 'clients.pem'. Clients can then use a
   # certificate instead of a token. Certificates stay optional, because Kubernetes' probes have none.
   clientAuthorities: ""
@@ -141,8 +155,8 @@ prometheusOperator:
   interval: 15s
   # Name of a Secret with a token of the group concord-reader, as 'token'.
   tokenSecret: concord-metrics-token
-  # Name of a ConfigMap with the authority that signed the certificate for clients, as 'ca.pem'. Default: the authorities
-  # that Prometheus trusts.
+  # Name of a ConfigMap with the authority that signed the certificate for clients, as 'ca.pem'. Default: the authority
+  # of the issued certificate, or else the authorities that Prometheus trusts.
   authorityConfigMap: ""
   # A name in the certificate for clients. Default: the name of the Service, concord.NAMESPACE.svc.
   serverName: ""
@@ -160,12 +174,13 @@ backup:
   persistentVolumeClaim: ""
   # Name of a Secret with a token of the group concord-admin, as 'token'.
   tokenSecret: concord-backup-token
-  # Name of a ConfigMap with the authority that signed the certificate for clients, as 'ca.pem'. Default: the authorities
-  # that the JDK trusts.
+  # Name of a ConfigMap with the authority that signed the certificate for clients, as 'ca.pem'. Default: the authority
+  # of the issued certificate, or else the authorities that the JDK trusts.
   authorityConfigMap: ""
   # Addresses of the nodes, separated by commas. Their names must be in the certificate for clients. Default: all pods by
   # their names in the headless service, https://concord-0.concord-members.NAMESPACE.svc:9443,...
   endpoints: ""
+  # The Job that ends the founding has these resources, too.
   resources:
     requests:
       cpu: 100m

@@ -48,5 +48,65 @@ https://{{ $name }}-{{ $i }}.{{ $name }}-members.{{ $root.Release.Namespace }}.s
 
 {{/* 'true' if the issuer's public key is mounted as a file: there is an issuer, but no URL of its keys. */}}
 {{- define "concord.tokenKey" -}}
-{{- if and (or .Values.tokens.issuer (not .Values.tokens.secret)) (not .Values.tokens.keySetUrl) -}}true{{- end -}}
+{{- if and (or .Values.tokens.issuer (not (include "concord.tokensSecret" .))) (not .Values.tokens.keySetUrl) -}}true{{- end -}}
+{{- end -}}
+
+{{/*
+The name of the Secret with the certificate that the chart or cert-manager issues; empty if the operator provides certificates.
+The parentheses accept the values of an older chart, which have no 'secrets'.
+*/}}
+{{- define "concord.issuedSecret" -}}
+{{- if or (.Values.secrets).generate (.Values.secrets).certManager -}}{{ include "concord.name" . }}-certificate{{- end -}}
+{{- end -}}
+
+{{/* The name of that Secret if HTTPS uses it, too. */}}
+{{- define "concord.issuedHttpsSecret" -}}
+{{- if not .Values.https.useSecret -}}{{ include "concord.issuedSecret" . }}{{- end -}}
+{{- end -}}
+
+{{/* The name of the Secret for Concord's own tokens; empty if they are not used. */}}
+{{- define "concord.tokensSecret" -}}
+{{- if .Values.tokens.secret -}}
+{{ .Values.tokens.secret }}
+{{- else if (.Values.secrets).generate -}}
+{{ include "concord.name" . }}-tokens
+{{- end -}}
+{{- end -}}
+
+{{/* The names and addresses in the issued certificate, as YAML. The wildcards also cover pods that are added later. */}}
+{{- define "concord.certificateNames" -}}
+{{- $name := include "concord.name" . -}}
+{{- $names := list "localhost" $name (printf "%s.%s" $name .Release.Namespace) -}}
+{{- range list $name (printf "*.%s-members" $name) -}}
+{{- $host := printf "%s.%s.svc" . $.Release.Namespace -}}
+{{- $names = concat $names (list $host (printf "%s.%s" $host $.Values.cluster.domain)) -}}
+{{- end -}}
+{{- $addresses := list "127.0.0.1" -}}
+{{- range .Values.secrets.extraNames -}}
+{{- if regexMatch "^[0-9.]+$|:" . -}}
+{{- $addresses = append $addresses . -}}
+{{- else -}}
+{{- $names = append $names . -}}
+{{- end -}}
+{{- end -}}
+{{- dict "dnsNames" (uniq $names) "ipAddresses" (uniq $addresses) | toYaml -}}
+{{- end -}}
+
+{{/* The fields that the pods of all Jobs share. */}}
+{{- define "concord.jobPod" -}}
+enableServiceLinks: false
+securityContext:
+  {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- with .Values.pullSecrets }}
+imagePullSecrets:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .Values.nodeSelector }}
+nodeSelector:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .Values.tolerations }}
+tolerations:
+  {{- toYaml . | nindent 2 }}
+{{- end }}
 {{- end -}}

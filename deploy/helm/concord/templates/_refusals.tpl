@@ -19,6 +19,18 @@
 {{- fail (printf "extraEnv contains the value of %s in plain text, readable for everyone who can see the pods; %s" .name $advice) -}}
 {{- end -}}
 {{- end -}}
+{{- if and (.Values.secrets).generate .Values.cluster.bootstrap -}}
+{{- fail "cluster.bootstrap and secrets.generate are both true; remove cluster.bootstrap, because the first installation founds the cluster by itself. To found it once more, see 'Create the cluster again' in docs/operations/kubernetes.md" -}}
+{{- end -}}
+{{- if and (include "concord.issuedSecret" .) (ne .Values.tls.secret "concord-tls") -}}
+{{- fail (printf "tls.secret is '%s', but has no effect with secrets.generate or secrets.certManager; remove it" .Values.tls.secret) -}}
+{{- end -}}
+{{- if and (include "concord.issuedHttpsSecret" .) (ne .Values.https.secret "concord-https") -}}
+{{- fail (printf "https.secret is '%s', but HTTPS uses the issued certificate; set https.useSecret=true to use yours" .Values.https.secret) -}}
+{{- end -}}
+{{- if and (.Values.secrets).extraNames (not (include "concord.issuedHttpsSecret" .)) -}}
+{{- fail "secrets.extraNames has no effect, because HTTPS uses the certificate in https.secret; put the names into that certificate" -}}
+{{- end -}}
 {{- if and .Values.tokens.keySetUrl (not .Values.tokens.issuer) -}}
 {{- fail "tokens.keySetUrl is set, but tokens.issuer is not set; set both or neither" -}}
 {{- end -}}

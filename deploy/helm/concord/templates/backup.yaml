@@ -1,5 +1,6 @@
 {{- if .Values.backup.enabled }}
 {{- $name := include "concord.name" . }}
+{{- $issued := include "concord.issuedHttpsSecret" . }}
 # Creates and checks a backup on a schedule, and only then deletes old ones. See docs/operations/backup.md.
 apiVersion: batch/v1
 kind: CronJob
@@ -28,21 +29,7 @@ spec:
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false
-          enableServiceLinks: false
-          securityContext:
-            {{- toYaml .Values.podSecurityContext | nindent 12 }}
-          {{- with .Values.pullSecrets }}
-          imagePullSecrets:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-          {{- with .Values.nodeSelector }}
-          nodeSelector:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
-          {{- with .Values.tolerations }}
-          tolerations:
-            {{- toYaml . | nindent 12 }}
-          {{- end }}
+          {{- include "concord.jobPod" . | nindent 10 }}
           containers:
             - name: backup
               image: {{ include "concord.image" . | quote }}
@@ -62,7 +49,7 @@ spec:
                   value: {{ .Values.backup.endpoints | default (include "concord.endpoints" .) | quote }}
                 - name: CONCORD_TOKEN_FILE
                   value: /concord/backup-token/token
-                {{- if .Values.backup.authorityConfigMap }}
+                {{- if or .Values.backup.authorityConfigMap $issued }}
                 - name: CONCORD_CA_FILE
                   value: /concord/authority/ca.pem
                 {{- end }}
@@ -76,7 +63,7 @@ spec:
                 - name: token
                   mountPath: /concord/backup-token
                   readOnly: true
-                {{- if .Values.backup.authorityConfigMap }}
+                {{- if or .Values.backup.authorityConfigMap $issued }}
                 - name: authority
                   mountPath: /concord/authority
                   readOnly: true
@@ -95,5 +82,12 @@ spec:
             - name: authority
               configMap:
                 name: {{ .Values.backup.authorityConfigMap }}
+            {{- else if $issued }}
+            - name: authority
+              secret:
+                secretName: {{ $issued }}
+                items:
+                  - key: ca.crt
+                    path: ca.pem
             {{- end }}
 {{- end }}

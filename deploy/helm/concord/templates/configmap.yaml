@@ -14,8 +14,8 @@ data:
   # The headless service has the addresses of all pods. The dot at the end prevents lookups with search domains.
   CONCORD_CLUSTER_DNS_QUERY: {{ printf "%s-members.%s.svc.%s." (include "concord.name" .) .Release.Namespace .Values.cluster.domain | quote }}
   CONCORD_CLUSTER_BOOTSTRAP: {{ .Values.cluster.bootstrap | quote }}
-  {{- if or .Values.tokens.issuer (not .Values.tokens.secret) }}
-  MP_JWT_VERIFY_ISSUER: {{ required "tokens.issuer is not set; use the issuer of your tokens, exactly as in their 'iss': --set tokens.issuer=https://... (to accept only Concord's own tokens, set tokens.secret to the name of a Secret)" .Values.tokens.issuer | quote }}
+  {{- if or .Values.tokens.issuer (not (include "concord.tokensSecret" .)) }}
+  MP_JWT_VERIFY_ISSUER: {{ required "tokens.issuer is not set; use the issuer of your tokens, exactly as in their 'iss': --set tokens.issuer=https://... (to accept only Concord's own tokens, set tokens.secret to the name of a Secret, or let the chart generate all secrets: --set secrets.generate=true)" .Values.tokens.issuer | quote }}
   MP_JWT_VERIFY_AUDIENCES: {{ .Values.tokens.audiences | quote }}
   MP_JWT_VERIFY_PUBLICKEY_LOCATION: {{ .Values.tokens.keySetUrl | default "file:/concord/token-key/token-key.pem" | quote }}
   {{- end }}

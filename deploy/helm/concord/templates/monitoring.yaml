@@ -29,11 +29,16 @@ spec:
           key: token
       tlsConfig:
         serverName: {{ .serverName | default (printf "%s.%s.svc" $name $.Release.Namespace) }}
-        {{- with .authorityConfigMap }}
+        {{- if .authorityConfigMap }}
         ca:
           configMap:
-            name: {{ . }}
+            name: {{ .authorityConfigMap }}
             key: ca.pem
+        {{- else if include "concord.issuedHttpsSecret" $ }}
+        ca:
+          secret:
+            name: {{ include "concord.issuedHttpsSecret" $ }}
+            key: ca.crt
         {{- end }}
       relabelings:
         # The name of the pod, because its address changes with each start.

@@ -87,6 +87,12 @@ spec:
           envFrom:
             - configMapRef:
                 name: {{ include "concord.name" . }}
+            {{- if (.Values.secrets).generate }}
+            # This ConfigMap exists only until the cluster is founded, and overrides the first one.
+            - configMapRef:
+                name: {{ include "concord.name" . }}-founding
+                optional: true
+            {{- end }}
           env:
             # The name of the pod is the id of the node. Its volume, with its log and its vote, belongs to this id.
             - name: CONCORD_NODE_ID
@@ -98,6 +104,14 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
+            {{- if or .Values.tls.pem (include "concord.issuedSecret" .) }}
+            - name: CONCORD_CLUSTER_TLS_CERTIFICATE
+              value: /concord/tls/tls.crt
+            - name: CONCORD_CLUSTER_TLS_KEY
+              value: /concord/tls/tls.key
+            - name: CONCORD_CLUSTER_TLS_AUTHORITIES
+              value: /concord/tls/ca.crt
+            {{- else }}
             - name: CONCORD_CLUSTER_TLS_KEYSTORE
               value: /concord/tls/$(CONCORD_NODE_ID).p12
             - name: CONCORD_CLUSTER_TLS_KEYSTORE_PASSWORD_FILE
@@ -106,6 +120,7 @@ spec:
               value: /concord/tls/truststore.p12
             - name: CONCORD_CLUSTER_TLS_TRUSTSTORE_PASSWORD_FILE
               value: /concord/tls/truststore-password
+            {{- end }}
             - name: CONCORD_HTTPS_CERTIFICATE
               value: /concord/https/tls.crt
             - name: CONCORD_HTTPS_KEY
@@ -117,7 +132,7 @@ spec:
             - name: CONCORD_HTTPS_CLIENT_AUTHORITIES
               value: /concord/clients/clients.pem
             {{- end }}
-            {{- if .Values.tokens.secret }}
+            {{- if include "concord.tokensSecret" . }}
             - name: CONCORD_TOKENS_SECRET_FILE
               value: /concord/tokens/tokens.secret
             {{- end }}
@@ -178,7 +193,7 @@ spec:
               mountPath: /concord/token-key
               readOnly: true
             {{- end }}
-            {{- if .Values.tokens.secret }}
+            {{- if include "concord.tokensSecret" . }}
             - name: tokens
               mountPath: /concord/tokens
               readOnly: true
@@ -203,19 +218,19 @@ spec:
           emptyDir: {}
         - name: tls
           secret:
-            secretName: {{ .Values.tls.secret }}
+            secretName: {{ include "concord.issuedSecret" . | default .Values.tls.secret }}
             defaultMode: 0440
         # The node uses a changed certificate without a restart.
         - name: https
           secret:
-            secretName: {{ .Values.https.secret }}
+            secretName: {{ include "concord.issuedHttpsSecret" . | default .Values.https.secret }}
             defaultMode: 0440
         {{- if include "concord.tokenKey" . }}
         - name: token-key
           configMap:
             name: {{ .Values.tokens.publicKeyConfigMap }}
         {{- end }}
-        {{- with .Values.tokens.secret }}
+        {{- with include "concord.tokensSecret" . }}
         - name: tokens
           secret:
             secretName: {{ . }}

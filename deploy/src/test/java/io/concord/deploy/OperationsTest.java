@@ -24,6 +24,7 @@ class OperationsTest {
             "docs/operations/machines.md",
             "docs/operations/containers.md",
             "docs/operations/kubernetes.md",
+            "docs/operations/kubernetes-secrets.md",
             "docs/operations/troubleshooting.md",
             "docs/reference/alerts.md");
     private static final Pattern FILE = Pattern.compile("(?<![\\w/.])(?:bin|clients|deploy|liberty-config)/[\\w./-]+");
@@ -62,6 +63,8 @@ class OperationsTest {
             for (var value : Project.matches("--set-string settings.(\\S+?)=(\\S+)", command)) {
                 template.withValuesFile(settings(value.group(1), value.group(2)));
             }
+            // Generating needs an API server, which ChartIT has.
+            template.set("secrets.generate", "false").set("tokens.secret", "concord-tokens");
             assertThat(template.call()).as(command).contains("kind: StatefulSet");
         }
     }
@@ -77,7 +80,7 @@ class OperationsTest {
         assertThat(commands())
                 .filteredOn(command -> command.startsWith("helm upgrade "))
                 .hasSizeGreaterThan(4)
-                .allMatch(command -> command.contains(" --reset-then-reuse-values "));
+                .allMatch(command -> command.contains(" --reset-then-reuse-values"));
         assertThat(Project.text(Project.CHART.resolve("templates/NOTES.txt"))).contains(" --reset-then-reuse-values ");
     }
 

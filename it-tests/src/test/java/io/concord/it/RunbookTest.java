@@ -54,18 +54,13 @@ class RunbookTest {
                             Map.entry("With Prometheus and Grafana", ComposeIT.class),
                             Map.entry("Renew the tokens", ComposeIT.class))),
             Map.entry(
-                    "docs/operations/kubernetes.md",
-                    Map.of(
-                            "Check the cluster", KubernetesRunbookIT.class,
-                            "Replace a disk", KubernetesRunbookIT.class,
-                            "Enlarge a disk", KubernetesRunbookIT.class,
-                            "Create the cluster again", KubernetesRunbookIT.class,
-                            "Upgrade, and restart", KubernetesRunbookIT.class,
-                            "Grow", KubernetesRunbookIT.class,
-                            "Shrink", KubernetesRunbookIT.class,
-                            "Install", KubernetesRunbookIT.class,
-                            "Without Helm", KubernetesRunbookIT.class,
-                            "Nightly backups", KubernetesRunbookIT.class)),
+                    "docs/operations/kubernetes.md", Map.ofEntries(Map.entry("Install", KubernetesRunbookIT.class),Map.entry("Connect an application", KubernetesRunbookIT.class),Map.entry("Founding", KubernetesRunbookIT.class),Map.entry("Check the cluster", KubernetesRunbookIT.class),Map.entry("Replace a disk", KubernetesRunbookIT.class),Map.entry("Create the cluster again", KubernetesRunbookIT.class),Map.entry("Upgrade, and restart", KubernetesRunbookIT.class),Map.entry("Grow", KubernetesRunbookIT.class),Map.entry("Shrink", KubernetesRunbookIT.class),Map.entry("Nightly backups", KubernetesRunbookIT.class),Map.entry("Uninstall", KubernetesRunbookIT.class), Map.entry("Enlarge a disk", ChartIT.class))),
+Map.entry("docs/operations/kubernetes-secrets.md", Map.of(
+"Renew the certificate", KubernetesRunbookIT.class,
+"Your own Secrets", KubernetesRunbookIT.class,
+"Replace a Secret", ChartIT.class,
+"Argo CD and other tools that only render", ChartIT.class,
+"Without Helm", ChartIT.class)),
             Map.entry("docs/start/getting-started.md", Map.of("Getting started", DevCommandIT.class)),
             Map.entry(
                     "README.md",
