@@ -2,15 +2,15 @@ package io.concord.server;
 
 import io.concord.server.certificates.CertificateFileException;
 import io.concord.server.certificates.CertificateSource;
-import io.concord.server.config.HttpsSettings;
-import java.util.Optional;
-import io.concord.server.http.warmup.OwnPort;
-import java.security.cert.X509Certificate;
 import io.concord.server.config.ConfigKey;
+import io.concord.server.config.HttpsSettings;
+import io.concord.server.http.warmup.OwnPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -35,7 +35,8 @@ final class ClientPorts {
     /** Returns the HTTPS port if it has the operator's certificate and demands none from clients; otherwise the plain port. */
     static Optional<OwnPort> forWarmUp(Config config, HttpsSettings https) {
         return https.certificate()
-                .filter(source -> !value(config, ConfigKey.HTTPS_CLIENT_AUTHENTICATION).equals("required"))
+                .filter(source ->
+                        !value(config, ConfigKey.HTTPS_CLIENT_AUTHENTICATION).equals("required"))
                 .flatMap(ClientPorts::certificate)
                 .flatMap(own -> port(config, ConfigKey.HTTPS_HOST, ConfigKey.HTTPS_PORT, Optional.of(own)))
                 .or(() -> port(config, ConfigKey.HTTP_HOST, ConfigKey.HTTP_PORT, Optional.empty()));
@@ -49,7 +50,8 @@ final class ClientPorts {
         }
     }
 
-    private static Optional<OwnPort> port(Config config, ConfigKey host, ConfigKey port, Optional<X509Certificate> certificate) {
+    private static Optional<OwnPort> port(
+            Config config, ConfigKey host, ConfigKey port, Optional<X509Certificate> certificate) {
         return Optional.of(new OwnPort(value(config, host), Integer.parseInt(value(config, port)), certificate))
                 .filter(own -> own.port() != DISABLED);
     }

@@ -1,6 +1,5 @@
 package io.concord.server;
 
-import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.audit.AuditLog;
 import io.concord.server.config.ConfigReader;
 import io.concord.server.config.InvalidConfigurationException;
@@ -11,6 +10,7 @@ import io.concord.server.http.admission.PathGate;
 import io.concord.server.http.admission.StartQueue;
 import io.concord.server.http.batch.Connections;
 import io.concord.server.http.callers.Callers;
+import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.ops.ClusterEvents;
 import io.concord.server.ops.EventMetrics;
 import io.concord.server.ops.NodeGauges;

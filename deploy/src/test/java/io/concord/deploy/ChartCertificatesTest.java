@@ -57,8 +57,10 @@ class ChartCertificatesTest {
 
     @Test
     void values_without_an_effect_are_refused() {
-        assertThatThrownBy(() -> withCertManager(Map.of("tls.secret", "mine"))).hasMessageContaining("tls.secret is 'mine'");
-        assertThatThrownBy(() -> withCertManager(Map.of("https.secret", "mine"))).hasMessageContaining("https.useSecret=true");
+        assertThatThrownBy(() -> withCertManager(Map.of("tls.secret", "mine")))
+                .hasMessageContaining("tls.secret is 'mine'");
+        assertThatThrownBy(() -> withCertManager(Map.of("https.secret", "mine")))
+                .hasMessageContaining("https.useSecret=true");
         assertThatThrownBy(() -> ChartTest.rendered(Map.of("secrets.extraNames", "{kv.example}")))
                 .hasMessageContaining("secrets.extraNames has no effect");
     }

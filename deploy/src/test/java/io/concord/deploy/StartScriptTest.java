@@ -47,7 +47,8 @@ class StartScriptTest {
     @Test
     void an_expired_bootstrap_file_stops_only_a_node_without_data() throws Exception {
         var file = directory.resolve("bootstrap");
-        var variables = Map.of("CONCORD_CLUSTER_BOOTSTRAP_FILE", file.toString(), "CONCORD_DATA_DIR", directory.toString());
+        var variables =
+                Map.of("CONCORD_CLUSTER_BOOTSTRAP_FILE", file.toString(), "CONCORD_DATA_DIR", directory.toString());
 
         Files.writeString(file, "");
         assertThat(run(variables).exitCode()).isZero();

@@ -41,7 +41,9 @@ class UnitFileTest {
         assertThat(Project.matches("^([A-Z_]*(?:PASSWORD|SECRET|TOKEN)[A-Z_]*)=", example))
                 .isEmpty();
         for (var credential : Project.matches("^LoadCredential=(\\S+):", unit)) {
-            assertThat(unit).contains("_PASSWORD_FILE=%d/" + credential.group(1), "\nSetCredential=" + credential.group(1) + ":");
+            assertThat(unit)
+                    .contains(
+                            "_PASSWORD_FILE=%d/" + credential.group(1), "\nSetCredential=" + credential.group(1) + ":");
         }
     }
 
@@ -77,7 +79,7 @@ class UnitFileTest {
                         "StateDirectory=concord",
                         "LogsDirectory=concord",
                         "ProtectSystem=strict",
-"ReadWritePaths=-/etc/concord/founding",
+                        "ReadWritePaths=-/etc/concord/founding",
                         "ProtectHome=yes",
                         "NoNewPrivileges=yes",
                         "CapabilityBoundingSet=",

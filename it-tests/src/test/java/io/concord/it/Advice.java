@@ -18,7 +18,8 @@ final class Advice {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```.*?^```$");
 
     /** Commands that create servers of their own. {@link InitIT}, {@link DevCommandIT}, {@link ManualCommandsIT} and {@link ArchiveIT} run them. */
-    private static final Pattern FOR_DEVELOPMENT = Pattern.compile(".*\\bconcord(?:\\S*\\.jar)? (?:init|demo|dev|server)\\b.*");
+    private static final Pattern FOR_DEVELOPMENT =
+            Pattern.compile(".*\\bconcord(?:\\S*\\.jar)? (?:init|demo|dev|server)\\b.*");
 
     /** The beginning of a command, which the reader has to complete. */
     private static final Pattern FRAGMENT = Pattern.compile("java -jar|.*….*");

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** Tests what Helm does to the chart's Secrets and to founding, on a real API server. No container runs. */
 @Tag("long")
 class ChartIT {
-    private static final String UPGRADE = "helm upgrade concord deploy/helm/concord --namespace concord --reset-then-reuse-values";
+    private static final String UPGRADE =
+            "helm upgrade concord deploy/helm/concord --namespace concord --reset-then-reuse-values";
     private static final String ROLLBACK = "helm rollback concord 1 --namespace concord";
 
     private static Path root;
@@ -57,10 +58,13 @@ class ChartIT {
         found();
         var before = List.of(authority(), certificate(), tokensSecret());
 
-        for (var command : List.of(UPGRADE + " --set replicas=5", ROLLBACK, page.block("Uninstall").get(0), install)) {
+        for (var command : List.of(
+                UPGRADE + " --set replicas=5", ROLLBACK, page.block("Uninstall").get(0), install)) {
             shell.run(command);
 
-            assertThat(List.of(authority(), certificate(), tokensSecret())).as(command).isEqualTo(before);
+            assertThat(List.of(authority(), certificate(), tokensSecret()))
+                    .as(command)
+                    .isEqualTo(before);
             assertThat(allowsFounding()).as(command).isFalse();
         }
     }
@@ -85,7 +89,8 @@ class ChartIT {
 
         shell.run(secrets.block("Renew the certificate"));
         certificates.add(certificate());
-        kubernetes.kubectl("annotate", "--overwrite", "secret", "concord-certificate", "concord/renew-after=2020-01-01");
+        kubernetes.kubectl(
+                "annotate", "--overwrite", "secret", "concord-certificate", "concord/renew-after=2020-01-01");
         shell.run(UPGRADE);
         certificates.add(certificate());
         shell.run(UPGRADE + " --set 'secrets.extraNames={kv.example,192.0.2.7}'");
@@ -94,7 +99,8 @@ class ChartIT {
 
         assertThat(certificates).doesNotHaveDuplicates().endsWith(certificate());
         assertThat(authority()).isEqualTo(authority);
-        assertThat(shell.run("echo '" + certificate() + "' | openssl x509 -noout -text")).contains("DNS:kv.example", "IP Address:192.0.2.7");
+        assertThat(shell.run("echo '" + certificate() + "' | openssl x509 -noout -text"))
+                .contains("DNS:kv.example", "IP Address:192.0.2.7");
     }
 
     @Test
@@ -146,7 +152,8 @@ class ChartIT {
 
         assertThat(kubernetes.kubectl("get", "configmap/concord", "pod/concord-0", "--output=yaml"))
                 .contains("https://issuer.example", "image: registry.example/concord:", "BOOTSTRAP: \"false\"");
-        assertThat(refusal("kubectl --namespace concord run unrestricted --image=concord")).contains("violates PodSecurity \"restricted");
+        assertThat(refusal("kubectl --namespace concord run unrestricted --image=concord"))
+                .contains("violates PodSecurity \"restricted");
     }
 
     @Test
@@ -168,7 +175,9 @@ class ChartIT {
     }
 
     private void awaitPods() {
-        patiently().untilAsserted(() -> assertThat(kubernetes.objects("pods")).containsKeys("Pod/concord-0", "Pod/concord-1", "Pod/concord-2"));
+        patiently()
+                .untilAsserted(() -> assertThat(kubernetes.objects("pods"))
+                        .containsKeys("Pod/concord-0", "Pod/concord-1", "Pod/concord-2"));
     }
 
     private boolean allowsFounding() throws IOException {

@@ -76,7 +76,8 @@ class ComposeIT {
         eventually().untilAsserted(() -> {
             var leader = members.leaderAmong(others);
             assertThat(members.logs(leader))
-                    .contains(leader + " is leader in term " + members.status(leader).getInt("term"));
+                    .contains(leader + " is leader in term "
+                            + members.status(leader).getInt("term"));
         });
         shops.assertCachesAreCoherent();
         shell.run(COMPOSE + "up --detach --wait " + killed);
@@ -92,7 +93,8 @@ class ComposeIT {
         for (var id : IDS.stream().sorted(Comparator.comparing(leader::equals)).toList()) {
             shell.run(restart.replace(" n1", " " + id));
 
-            assertThat(podman.inspect(members.container(id), ".Config.Labels.release")).isEqualTo("next");
+            assertThat(podman.inspect(members.container(id), ".Config.Labels.release"))
+                    .isEqualTo("next");
             shops.assertAvailable();
             shops.assertCachesAreCoherent();
         }
@@ -181,7 +183,9 @@ class ComposeIT {
     }
 
     private boolean isHealthy(String id, String check) throws IOException {
-        return podman.tryOut("exec", members.container(id), "/opt/concord/bin/healthcheck", check).exitCode() == 0;
+        return podman.tryOut("exec", members.container(id), "/opt/concord/bin/healthcheck", check)
+                        .exitCode()
+                == 0;
     }
 
     @Test
@@ -204,7 +208,8 @@ class ComposeIT {
         assertThat(prometheus.metric("n1", "memory_maxHeap_bytes") / (1 << 30))
                 .as("the heap's share of the container's memory")
                 .isBetween(0.5, 0.62);
-        assertPasswordsArePrivate(admin, Files.readString(keys.resolve("store-password")).strip());
+        assertPasswordsArePrivate(
+                admin, Files.readString(keys.resolve("store-password")).strip());
     }
 
     private static void assertPasswordsArePrivate(ComposeMembers cluster, String storePassword) throws IOException {
@@ -212,9 +217,12 @@ class ComposeIT {
         var passwords = new ArrayList<>(List.of(storePassword));
         for (var id : IDS) {
             var container = cluster.container(id);
-            passwords.addAll(podman.run("exec", container, "cut", "-d=", "-f2", file).lines().toList());
+            passwords.addAll(podman.run("exec", container, "cut", "-d=", "-f2", file)
+                    .lines()
+                    .toList());
 
-            assertThat(podman.run("exec", container, "stat", "--format=%a", file)).isEqualTo("600\n");
+            assertThat(podman.run("exec", container, "stat", "--format=%a", file))
+                    .isEqualTo("600\n");
             assertThat(podman.run("exec", container, "cat", "/proc/1/environ"))
                     .contains("-Xdump:none")
                     .doesNotContain(passwords);

@@ -34,7 +34,8 @@ record ComposeMembers(Podman podman, String project, Path authority, Path tokenF
     /** Sends a request that must succeed, and returns the body of the answer. Like a client, it resends after a 503 or 504. */
     String curl(String id, String path, String... options) throws IOException {
         var header = "Authorization: Bearer " + Files.readString(tokenFile).strip();
-        var command = new ArrayList<>(List.of("curl", "-fsS", "--retry", "6", "--cacert", authority.toString(), "-H", header));
+        var command = new ArrayList<>(
+                List.of("curl", "-fsS", "--retry", "6", "--cacert", authority.toString(), "-H", header));
         command.addAll(List.of(options));
         command.add("https://127.0.0.1:" + (9442 + Integer.parseInt(id.substring(1))) + path);
         return podman.machine().run(command.toArray(String[]::new));

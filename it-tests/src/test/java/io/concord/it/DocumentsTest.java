@@ -173,12 +173,17 @@ class DocumentsTest {
             var ofClient = new Properties();
             for (var key : shown.stringPropertyNames()) {
                 if (key.startsWith("concord.cache.caches")) {
-                    assertThat("concord.cache.defaults" + key.substring(key.lastIndexOf('.'))).as("%s in %s", key, page).isIn(settings);
+                    assertThat("concord.cache.defaults" + key.substring(key.lastIndexOf('.')))
+                            .as("%s in %s", key, page)
+                            .isIn(settings);
                 } else if (key.startsWith("concord.client.caches")) {
                     ofClient.setProperty(key, shown.getProperty(key));
                 }
             }
-            assertThatCode(() -> ClientSettings.read(ClientSettings.DEFAULT_URI, ofClient, ClassLoader.getPlatformClassLoader())).as(page).doesNotThrowAnyException();
+            assertThatCode(() -> ClientSettings.read(
+                            ClientSettings.DEFAULT_URI, ofClient, ClassLoader.getPlatformClassLoader()))
+                    .as(page)
+                    .doesNotThrowAnyException();
         }
     }
 

@@ -34,8 +34,8 @@ class GuideExamplesIT {
 
     private static final Framework SPRING =
             new Framework("import org.springframework.cache.*;", "Cache cache; ConcordCacheManager manager;");
-    private static final Framework JCACHE =
-            new Framework("import javax.cache.*; import javax.cache.Caching;", "Cache<Long, Price> cache; CacheManager manager;");
+    private static final Framework JCACHE = new Framework(
+            "import javax.cache.*; import javax.cache.Caching;", "Cache<Long, Price> cache; CacheManager manager;");
     private static final Framework CDI =
             new Framework("import javax.cache.annotation.*; import jakarta.transaction.Transactional;", "");
     private static final Framework HIBERNATE = new Framework("""

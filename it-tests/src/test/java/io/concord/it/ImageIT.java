@@ -78,7 +78,9 @@ class ImageIT {
         assertThat(printedToken()).isEqualTo("the one that you have given");
         assertThat(podman.logs("concord")).doesNotContain(token);
         assertThat(get(8500, "/v1/kv/greeting", token)).isEqualTo("hello 200");
-        assertThat(shell.run("podman run --network job -e CONCORD_TOKEN concord get greeting --endpoint http://concord:9080"))
+        assertThat(
+                        shell.run(
+                                "podman run --network job -e CONCORD_TOKEN concord get greeting --endpoint http://concord:9080"))
                 .contains("hello");
     }
 
@@ -142,6 +144,7 @@ class ImageIT {
     /** Returns the body and the status of an answer at a published port. An empty token sends no header. */
     private static String get(int port, String path, String token) throws IOException {
         var header = "Authorization:" + (token.isEmpty() ? "" : " Bearer " + token);
-        return podman.machine().run("curl", "-sS", "-w", " %{http_code}", "-H", header, "http://127.0.0.1:" + port + path);
+        return podman.machine()
+                .run("curl", "-sS", "-w", " %{http_code}", "-H", header, "http://127.0.0.1:" + port + path);
     }
 }

@@ -43,7 +43,8 @@ class InitIT {
 
     @Test
     void the_folders_found_a_cluster_once_and_it_grows_with_renewed_certificates() throws Exception {
-        shell.run("tar --strip-components=1 -xzf " + ShellText.quote(Archive.file().toString()));
+        shell.run("tar --strip-components=1 -xzf "
+                + ShellText.quote(Archive.file().toString()));
         var members = founders.stream().map(InitIT::argument).collect(Collectors.joining(" "));
         var steps = commands(shell.run("bin/concord init " + members + DIR));
         var bootstrap = folder(nodes.get(0)).resolve("founding/bootstrap");
@@ -70,7 +71,8 @@ class InitIT {
         Files.delete(bootstrap);
         startFounders(steps);
         for (var node : founders) {
-            await().atMost(Clusters.START_TIMEOUT).untilAsserted(() -> assertThat(console(node)).content().contains("as a learner"));
+            await().atMost(Clusters.START_TIMEOUT)
+                    .untilAsserted(() -> assertThat(console(node)).content().contains("as a learner"));
             assertThat(new HealthProbe().check(node).phase()).isNotEqualTo(NodeHealth.Phase.READY);
         }
     }
@@ -82,7 +84,8 @@ class InitIT {
 
         assertThat(shell.run(steps.subList(1, steps.size()))).contains("'n4' is a voter");
         awaitReady(node);
-        assertThat(shell.run("bin/concord get greeting --endpoint https://127.0.0.1:" + node.httpsPort())).isEqualTo("hello");
+        assertThat(shell.run("bin/concord get greeting --endpoint https://127.0.0.1:" + node.httpsPort()))
+                .isEqualTo("hello");
     }
 
     /** Returns the node as an argument of {@code init}. */
@@ -99,15 +102,20 @@ class InitIT {
     static void awaitServed(OperatorShell shell, NodeLayout node, Path folder) throws IOException {
         var certificate = Files.readString(folder.resolve("tls.crt"));
         for (int port : List.of(node.httpsPort(), node.clusterPort())) {
-            var connect = "openssl s_client -x509_strict -CAfile " + ShellText.quote(folder + "/ca.crt") + " -connect 127.0.0.1:" + port + " </dev/null";
+            var connect = "openssl s_client -x509_strict -CAfile " + ShellText.quote(folder + "/ca.crt")
+                    + " -connect 127.0.0.1:" + port + " </dev/null";
             await().atMost(Clusters.START_TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
-                    .untilAsserted(() -> assertThat(shell.tryOut(connect).out()).contains(certificate, "Verification: OK"));
+                    .untilAsserted(
+                            () -> assertThat(shell.tryOut(connect).out()).contains(certificate, "Verification: OK"));
         }
     }
 
     private static List<String> commands(String printed) {
-        return printed.lines().filter(line -> line.startsWith("    ")).map(String::strip).toList();
+        return printed.lines()
+                .filter(line -> line.startsWith("    "))
+                .map(String::strip)
+                .toList();
     }
 
     private void startFounders(List<String> steps) throws IOException {
@@ -117,9 +125,20 @@ class InitIT {
     }
 
     private void start(NodeLayout node, String command) throws IOException {
-        Files.writeString(folder(node).resolve("concord.env"), "JVM_ARGS=" + ServerProcess.JVM_ARGS + "\n", StandardOpenOption.APPEND);
+        Files.writeString(
+                folder(node).resolve("concord.env"),
+                "JVM_ARGS=" + ServerProcess.JVM_ARGS + "\n",
+                StandardOpenOption.APPEND);
         // After the printed steps, the operator's shell has the variables of the command line.
-        var environment = Map.of("JAVA_HOME", System.getProperty("java.home"), "CONCORD_PROFILE", "default", "CONCORD_PROFILES", "profiles.properties", "CONCORD_TOKEN_FILE", "admin.token");
+        var environment = Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "CONCORD_PROFILE",
+                "default",
+                "CONCORD_PROFILES",
+                "profiles.properties",
+                "CONCORD_TOKEN_FILE",
+                "admin.token");
         servers.add(ServerProcess.start(node.id(), "sh", root, console(node), environment, "-c", "exec " + command));
     }
 

@@ -27,9 +27,12 @@ final class Kubernetes {
         this.machine = machine;
         machine.export("KUBECONFIG", "/run/kubernetes/config");
         machine.export("KUBECACHEDIR", "/run/kubernetes/cache");
-        var script = machine.start(Runbook.file("it-tests/src/kubernetes/control-plane").toString(), ADDRESS, PORT);
+        var script = machine.start(
+                Runbook.file("it-tests/src/kubernetes/control-plane").toString(), ADDRESS, PORT);
         patiently().until(() -> {
-            assertThat(script.process().isAlive()).as(Files.readString(script.err())).isTrue();
+            assertThat(script.process().isAlive())
+                    .as(Files.readString(script.err()))
+                    .isTrue();
             return Files.exists(machine.directory().resolve("kube-controller-manager.log"));
         });
     }
@@ -53,7 +56,10 @@ final class Kubernetes {
     Map<String, JsonNode> objects(String kinds) throws IOException {
         var objects = new TreeMap<String, JsonNode>();
         for (var object : JSON.readTree(kubectl("get", kinds, "--output=json")).path("items")) {
-            objects.put(object.path("kind").asString() + "/" + object.at("/metadata/name").asString(), object);
+            objects.put(
+                    object.path("kind").asString() + "/"
+                            + object.at("/metadata/name").asString(),
+                    object);
         }
         return objects;
     }
@@ -73,6 +79,7 @@ final class Kubernetes {
     }
 
     private static String[] command(String... arguments) {
-        return Stream.concat(Stream.of("kubectl", "--namespace", NAMESPACE), Stream.of(arguments)).toArray(String[]::new);
+        return Stream.concat(Stream.of("kubectl", "--namespace", NAMESPACE), Stream.of(arguments))
+                .toArray(String[]::new);
     }
 }

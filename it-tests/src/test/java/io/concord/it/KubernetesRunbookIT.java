@@ -124,7 +124,9 @@ class KubernetesRunbookIT {
         var renewed = kubernetes.secret("concord-certificate", "tls.crt").strip();
         var scrape = "curl --fail --cacert ca.pem --oauth2-bearer $(cat admin-token) --write-out '%{certs}'"
                 + " --connect-to ::127.0.0.1:9440 https://concord.concord.svc:9443/metrics";
-        patiently().untilAsserted(() -> assertThat(shell.run(scrape)).contains("concord_certificate_expiry_seconds", renewed));
+        patiently()
+                .untilAsserted(
+                        () -> assertThat(shell.run(scrape)).contains("concord_certificate_expiry_seconds", renewed));
     }
 
     private void changeMembers() throws IOException {
@@ -145,7 +147,8 @@ class KubernetesRunbookIT {
 
         shell.run(page.block("Upgrade, and restart", 0));
 
-        assertThat(podman.inspect("concord-0", ".Config.CreateCommand")).contains("concord:0.2.0", "CONCORD_LIMITS_WATCHERS_MAX=1000");
+        assertThat(podman.inspect("concord-0", ".Config.CreateCommand"))
+                .contains("concord:0.2.0", "CONCORD_LIMITS_WATCHERS_MAX=1000");
     }
 
     private void reinstall() throws IOException {
@@ -153,7 +156,8 @@ class KubernetesRunbookIT {
 
         shell.run(page.block("Install", 0).get(0) + " --wait");
 
-        assertThat(shell.run("bin/concord get greeting --token-file shop.token --timeout 1m")).isEqualTo("hello");
+        assertThat(shell.run("bin/concord get greeting --token-file shop.token --timeout 1m"))
+                .isEqualTo("hello");
     }
 
     private void loseAllVolumes() throws IOException {
@@ -161,7 +165,8 @@ class KubernetesRunbookIT {
         kubernetes.kubectl("delete", "pods", "--all");
 
         for (var pod : List.of("concord-0", "concord-1", "concord-2")) {
-            patiently().untilAsserted(() -> assertThat(podman.logs(pod)).contains("joins cluster concord as a learner"));
+            patiently()
+                    .untilAsserted(() -> assertThat(podman.logs(pod)).contains("joins cluster concord as a learner"));
         }
     }
 
@@ -170,18 +175,23 @@ class KubernetesRunbookIT {
         shell.run(page.block("Create the cluster again"));
         kubernetes.kubectl("delete", "secret", "concord-client");
 
-        shell.run(shell.run("helm get notes concord --namespace concord").lines()
+        shell.run(shell.run("helm get notes concord --namespace concord")
+                .lines()
                 .filter(line -> line.contains("kubectl ") && !line.contains(" delete pod "))
                 .toList());
 
         awaitVoters(3);
-        assertThat(shell.tryOut("bin/concord get greeting --token-file shop.token --timeout 1m").exitCode()).isEqualTo(7);
+        assertThat(shell.tryOut("bin/concord get greeting --token-file shop.token --timeout 1m")
+                        .exitCode())
+                .isEqualTo(7);
     }
 
     /** Waits, because the member that answers may not have applied the change yet. */
     private void awaitVoters(int count) {
-        patiently().untilAsserted(() -> assertThat(Client.json(shell.run("bin/concord status --output json")).getJsonArray("members"))
-                .filteredOn(member -> member.asJsonObject().getBoolean("voter"))
-                .hasSize(count));
+        patiently()
+                .untilAsserted(() -> assertThat(Client.json(shell.run("bin/concord status --output json"))
+                                .getJsonArray("members"))
+                        .filteredOn(member -> member.asJsonObject().getBoolean("voter"))
+                        .hasSize(count));
     }
 }

@@ -42,7 +42,8 @@ record PodContainer(JsonNode pod, Map<String, JsonNode> objects, Path volumes) {
 
     /** Returns whether every Secret, ConfigMap and claim of the volumes exists. */
     boolean hasVolumes() {
-        return pod.at("/spec/volumes").valueStream()
+        return pod.at("/spec/volumes")
+                .valueStream()
                 .allMatch(volume -> volume.has("emptyDir") || !source(volume).isMissingNode());
     }
 
@@ -52,7 +53,8 @@ record PodContainer(JsonNode pod, Map<String, JsonNode> objects, Path volumes) {
                 "--name=" + name(),
                 "--hostname=" + name(),
                 "--ip=" + address,
-                "--user=" + text(pod, "/spec/securityContext/runAsUser") + ":" + text(pod, "/spec/securityContext/runAsGroup"),
+                "--user=" + text(pod, "/spec/securityContext/runAsUser") + ":"
+                        + text(pod, "/spec/securityContext/runAsGroup"),
                 "--group-add=" + group(),
                 "--read-only=" + text(container(), "/securityContext/readOnlyRootFilesystem"),
                 "--read-only-tmpfs=false",
@@ -64,7 +66,8 @@ record PodContainer(JsonNode pod, Map<String, JsonNode> objects, Path volumes) {
         for (var volume : pod.at("/spec/volumes")) {
             for (var mount : container().path("volumeMounts")) {
                 if (mount.path("name").equals(volume.path("name"))) {
-                    arguments.add("--volume=" + directory(volume) + ":" + text(mount, "/mountPath") + (mount.has("readOnly") ? ":ro" : ""));
+                    arguments.add("--volume=" + directory(volume) + ":" + text(mount, "/mountPath")
+                            + (mount.has("readOnly") ? ":ro" : ""));
                 }
             }
         }
@@ -77,10 +80,13 @@ record PodContainer(JsonNode pod, Map<String, JsonNode> objects, Path volumes) {
     }
 
     private Map<String, String> variables(String address) {
-        var variables = new TreeMap<>(Map.of("KUBERNETES_SERVICE_HOST", Kubernetes.ADDRESS, "KUBERNETES_SERVICE_PORT", Kubernetes.PORT));
+        var variables = new TreeMap<>(
+                Map.of("KUBERNETES_SERVICE_HOST", Kubernetes.ADDRESS, "KUBERNETES_SERVICE_PORT", Kubernetes.PORT));
         for (var from : container().path("envFrom")) {
             var configMap = object("ConfigMap", from.at("/configMapRef/name"));
-            assertThat(configMap.isObject() || from.at("/configMapRef/optional").asBoolean(false)).as("%s exists", from).isTrue();
+            assertThat(configMap.isObject() || from.at("/configMapRef/optional").asBoolean(false))
+                    .as("%s exists", from)
+                    .isTrue();
             configMap.path("data").forEachEntry((name, value) -> variables.put(name, value.asString()));
         }
         var fields = Map.of("metadata.name", name(), "status.podIP", address);
@@ -102,12 +108,15 @@ record PodContainer(JsonNode pod, Map<String, JsonNode> objects, Path volumes) {
             var mode = volume.findPath("defaultMode").asInt(0);
             for (var file : paths(volume, source).entrySet()) {
                 var text = text(source, "/data/" + file.getKey());
-                var content = volume.has("secret") ? Base64.getDecoder().decode(text) : text.getBytes(StandardCharsets.UTF_8);
+                var content =
+                        volume.has("secret") ? Base64.getDecoder().decode(text) : text.getBytes(StandardCharsets.UTF_8);
                 write(directory.resolve(file.getValue()), content, mode);
             }
             if (volume.has("projected") && !Files.exists(directory.resolve("token"))) {
                 // An upgrade may have deleted the account. It then deletes the pod, too.
-                var token = kubernetes.tryOut("create", "token", text(pod, "/spec/serviceAccountName")).out();
+                var token = kubernetes
+                        .tryOut("create", "token", text(pod, "/spec/serviceAccountName"))
+                        .out();
                 write(directory.resolve("token"), token.getBytes(StandardCharsets.UTF_8), mode);
             }
         }

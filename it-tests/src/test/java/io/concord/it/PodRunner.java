@@ -113,23 +113,30 @@ final class PodRunner implements AutoCloseable {
 
     private void probe(PodContainer container, String address) throws IOException {
         var status = container.pod().path("status");
-        if (!status.path("phase").asString().equals("Running") || status.findValuesAsString("type").contains("Ready")) {
+        if (!status.path("phase").asString().equals("Running")
+                || status.findValuesAsString("type").contains("Ready")) {
             return;
         }
         var path = container.container().at("/readinessProbe/httpGet/path");
         if (path.isMissingNode()) {
             if (podman.inspect(container.name(), ".State.Running").equals("false")) {
-                var succeeded = podman.inspect(container.name(), ".State.ExitCode").equals("0");
+                var succeeded =
+                        podman.inspect(container.name(), ".State.ExitCode").equals("0");
                 report(container, succeeded ? "{phase: Succeeded}" : "{phase: Failed}");
             }
         } else if (answers("https://" + address + ":9443" + path.asString())) {
-            report(container, "{conditions: [{type: Ready, status: 'True', lastTransitionTime: '" + Instant.now() + "'}]}");
+            report(
+                    container,
+                    "{conditions: [{type: Ready, status: 'True', lastTransitionTime: '" + Instant.now() + "'}]}");
         }
     }
 
     /** Like a kubelet, this probe does not check the certificate. */
     private boolean answers(String url) throws IOException {
-        return podman.machine().tryOut("curl", "--insecure", "--fail", "--max-time", "5", url).exitCode() == 0;
+        return podman.machine()
+                        .tryOut("curl", "--insecure", "--fail", "--max-time", "5", url)
+                        .exitCode()
+                == 0;
     }
 
     private void report(PodContainer container, String status) throws IOException {
@@ -138,7 +145,8 @@ final class PodRunner implements AutoCloseable {
 
     private void remove(PodContainer container) throws IOException {
         podman.run("stop", container.name());
-        Files.writeString(directory.resolve(container.name() + "-" + container.uid() + ".log"), podman.logs(container.name()));
+        Files.writeString(
+                directory.resolve(container.name() + "-" + container.uid() + ".log"), podman.logs(container.name()));
         podman.run("rm", container.name());
         kubernetes.kubectl("delete", "pod", container.name(), "--force", "--wait=false", "--ignore-not-found");
     }

@@ -77,7 +77,7 @@ final class Podman implements AutoCloseable {
     /** Builds {@link #IMAGE} from the release archive, with the command of the manual and {@link #BASE_IMAGE}. */
     void buildImage() throws IOException {
         var options = "--build-context archive=deploy/target/concord --pull=never --network=none --layers=false"
- + " --build-arg RUNTIME_IMAGE=" + BASE_IMAGE;
+                + " --build-arg RUNTIME_IMAGE=" + BASE_IMAGE;
         var command = Runbook.of("docs/operations/containers.md")
                 .block("The image")
                 .get(0)
@@ -117,7 +117,9 @@ final class Podman implements AutoCloseable {
     /** Waits until the node in a container serves requests. Fails with the container's log if it ends or takes too long. */
     void awaitReady(String container) {
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            if (tryOut("exec", container, "/opt/concord/bin/healthcheck", "ready").exitCode() != 0) {
+            if (tryOut("exec", container, "/opt/concord/bin/healthcheck", "ready")
+                            .exitCode()
+                    != 0) {
                 var failure = container + " is not ready:\n" + logs(container);
                 if (!inspect(container, ".State.Running").equals("true")) {
                     throw new IllegalStateException(failure);

@@ -1,30 +1,31 @@
 package io.concord.it;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Base64;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
-import java.nio.file.Files;
-import io.concord.cli.dev.layout.FreePorts;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import io.concord.cli.dev.layout.NodeLayout;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.concord.cli.dev.keys.SigningKey;
 import io.concord.cli.dev.keys.TestCertificates;
 import io.concord.cli.dev.keys.TokenClaims;
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.cli.dev.keys.TokenMinter;
+import io.concord.cli.dev.layout.FreePorts;
+import io.concord.cli.dev.layout.NodeLayout;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import io.concord.cli.dev.keys.SigningKey;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Tests what an operator sees who starts a node with {@code concord-server}. */
 @BesideSharedCluster
@@ -72,7 +73,10 @@ class StartScriptIT {
 
         assertThat(refusal())
                 .startsWith("Concord does not start: 3 problems in its configuration\n")
-                .contains("did you mean CONCORD_NODE_ID?", "is '1 MiB'", "the private key does not belong to the certificate")
+                .contains(
+                        "did you mean CONCORD_NODE_ID?",
+                        "is '1 MiB'",
+                        "the private key does not belong to the certificate")
                 .doesNotContain("concord init", settings.get("CONCORD_TOKENS_SECRET"));
     }
 
@@ -98,12 +102,17 @@ class StartScriptIT {
         assertThat(LogFiles.text(console))
                 .contains("\"message\":\"n1 is leader in term 1, leader is n1\"")
                 .doesNotContain("\"INFO\"", "\"ERROR\"", "LTPA", "SSL certificate created");
-        assertThat(directory.resolve("run/concord/resources/security/ltpa.keys")).doesNotExist();
+        assertThat(directory.resolve("run/concord/resources/security/ltpa.keys"))
+                .doesNotExist();
         assertThat(Client.text(plain(null).send("GET", "/metrics", null)))
                 .containsPattern("concord_store_revision\\S* 0")
-                .doesNotContainPattern("(?m)^concord_(requests|rate_limited|auth_failures|access_refusals|cache_misses)\\S* [1-9]");
+                .doesNotContainPattern(
+                        "(?m)^concord_(requests|rate_limited|auth_failures|access_refusals|cache_misses)\\S* [1-9]");
         assertThat(plain(null).get("colour").statusCode()).isEqualTo(401);
-        assertThat(Client.overHttps(authority.client("CN=deployer"), node.httpsPort(), null).get("colour").statusCode()).isEqualTo(404);
+        assertThat(Client.overHttps(authority.client("CN=deployer"), node.httpsPort(), null)
+                        .get("colour")
+                        .statusCode())
+                .isEqualTo(404);
         var audit = directory.resolve("run/concord/logs/audit.jsonl");
         await().atMost(Clusters.START_TIMEOUT).until(() -> LogFiles.text(audit).contains("deployer"));
         assertThat(LogFiles.text(audit)).doesNotContain("warm-up");
@@ -127,8 +136,11 @@ class StartScriptIT {
         stop();
         settings.put("MP_JWT_VERIFY_ISSUER", TokenClaims.ISSUER);
         settings.put("MP_JWT_VERIFY_AUDIENCES", TokenClaims.AUDIENCE);
-        settings.put("MP_JWT_VERIFY_PUBLICKEY", "-----BEGIN PUBLIC KEY-----\n"
-                + Base64.getEncoder().encodeToString(key.publicKey().getEncoded()) + "\n-----END PUBLIC KEY-----");
+        settings.put(
+                "MP_JWT_VERIFY_PUBLICKEY",
+                "-----BEGIN PUBLIC KEY-----\n"
+                        + Base64.getEncoder().encodeToString(key.publicKey().getEncoded())
+                        + "\n-----END PUBLIC KEY-----");
         startAndAwaitReady();
 
         assertThat(client.get("colour").statusCode()).isEqualTo(404);
@@ -157,7 +169,9 @@ class StartScriptIT {
     private void startAndAwaitReady() throws IOException {
         start();
         awaitLine("the code for requests is loaded");
-        await().atMost(Clusters.START_TIMEOUT).ignoreExceptions().until(() -> plain(null).send("GET", "/health/ready", null).statusCode() == 200);
+        await().atMost(Clusters.START_TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> plain(null).send("GET", "/health/ready", null).statusCode() == 200);
     }
 
     private void awaitLine(String text) {

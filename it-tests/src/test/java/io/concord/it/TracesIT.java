@@ -70,7 +70,10 @@ class TracesIT {
     private static LocalCluster tracedNode(int collectorPort) throws IOException {
         var directory = Files.createDirectories(Clusters.emptied("traces"));
         var unpack = new ProcessBuilder("tar", "-xzf", Archive.file().toString(), "--strip-components=1");
-        assertThat(Shell.Running.start("tar", unpack.directory(directory.toFile())).await().exitCode()).isZero();
+        assertThat(Shell.Running.start("tar", unpack.directory(directory.toFile()))
+                        .await()
+                        .exitCode())
+                .isZero();
         var liberty = directory.resolve("wlp");
         var defaults = Files.createDirectories(liberty.resolve("usr/servers/concord/configDropins/defaults"));
         Files.copy(Runbook.file("deploy/telemetry/telemetry.xml"), defaults.resolve("telemetry.xml"));

@@ -1,6 +1,5 @@
 package io.concord.server.config;
 
-import java.util.function.Function;
 import io.concord.core.model.Limits;
 import io.concord.server.audit.AuditKind;
 import io.concord.server.audit.AuditSettings;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;

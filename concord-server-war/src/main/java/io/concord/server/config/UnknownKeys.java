@@ -12,8 +12,15 @@ import java.util.regex.Pattern;
 /** Reports unknown settings that look like Concord's, so that a misspelled setting is not silently replaced by its default. */
 final class UnknownKeys {
     /** Variables of the command line and the client, which may be set in the shell that starts a server. */
-    private static final Set<String> CLIENT_VARIABLES =
-            Set.of("CONCORD_ENDPOINTS", "CONCORD_TOKEN", "CONCORD_TOKEN_FILE", "CONCORD_CA_FILE", "CONCORD_PROFILE", "CONCORD_PROFILES", "CONCORD_HOME", "CONCORD_DEBUG");
+    private static final Set<String> CLIENT_VARIABLES = Set.of(
+            "CONCORD_ENDPOINTS",
+            "CONCORD_TOKEN",
+            "CONCORD_TOKEN_FILE",
+            "CONCORD_CA_FILE",
+            "CONCORD_PROFILE",
+            "CONCORD_PROFILES",
+            "CONCORD_HOME",
+            "CONCORD_DEBUG");
 
     /** Settings of the client and of the source for MicroProfile Config, which another application of the server may use. */
     private static final List<String> LIBRARY_PREFIXES =

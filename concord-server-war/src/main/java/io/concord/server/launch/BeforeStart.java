@@ -1,15 +1,16 @@
 package io.concord.server.launch;
 
 import io.concord.server.certificates.CertificateFileException;
+import io.concord.server.certificates.ContainerStores;
 import io.concord.server.config.ConfigKey;
 import io.concord.server.config.ConfigReader;
-import io.concord.server.certificates.ContainerStores;
-import java.io.IOException;
 import io.concord.server.config.InvalidConfigurationException;
-import java.util.List;
 import io.concord.server.config.NodeConfig;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+
 /**
  * Checks the settings, and spares Open Liberty the keys that the node does not need. Only exit status 78 prevents the start. The node
  * checks its settings again, so this program leaves every doubtful case to the node.
@@ -33,7 +34,8 @@ public final class BeforeStart {
      * @param arguments the directories {@code wlp} and {@code usr}, followed by the options in {@code JVM_ARGS}
      */
     public static void main(String[] arguments) throws IOException, CertificateFileException {
-        var files = new ServerFiles(Path.of(arguments[0]), Path.of(arguments[1]), Path.of("").toAbsolutePath());
+        var files = new ServerFiles(
+                Path.of(arguments[0]), Path.of(arguments[1]), Path.of("").toAbsolutePath());
         var jvmArguments = List.of(arguments).subList(2, arguments.length);
         var settings = EarlySettings.read(files, System.getenv(), jvmArguments);
         System.exit(settings.isPresent() ? check(settings.get(), files) : 0);
@@ -51,7 +53,8 @@ public final class BeforeStart {
                 return 0;
             }
             System.out.println(e.getMessage());
-            if (Stream.of(ConfigKey.NODE_ID, ConfigKey.CLUSTER_MEMBERS).allMatch(key -> settings.value(key.key()).isEmpty())) {
+            if (Stream.of(ConfigKey.NODE_ID, ConfigKey.CLUSTER_MEMBERS)
+                    .allMatch(key -> settings.value(key.key()).isEmpty())) {
                 System.out.println(FIRST_STEPS);
             }
             return WRONG_SETTINGS;
@@ -64,7 +67,8 @@ public final class BeforeStart {
         var directory = settings.value(ContainerStores.DIRECTORY_VARIABLE);
         var password = files.generatedPassword();
         if (certificate.isPresent() && directory.isPresent() && password.isPresent()) {
-            new ContainerStores(Path.of(directory.get()), password.get(), file -> {}).createIfMissing(certificate.get());
+            new ContainerStores(Path.of(directory.get()), password.get(), file -> {})
+                    .createIfMissing(certificate.get());
         }
         var hasProvider = node.access().enabled() && node.access().provider();
         if (!hasProvider && !files.mayConfigureLogins()) {

@@ -2,15 +2,16 @@ package io.concord.server.launch;
 
 import io.concord.server.config.ConfigKey;
 import java.io.File;
-import java.util.HashMap;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /**
  * The settings that MicroProfile Config will give to the node, for an installation that sets them in the environment and in
  * {@code JVM_ARGS}. This class does not imitate the other sources of Open Liberty. It only notices that they are in use.
@@ -22,8 +23,9 @@ record EarlySettings(Map<String, String> properties, Map<String, String> environ
     private static final String SETTINGS = "concord[._]|mp[._]jwt[._]|certificates[._]directory";
 
     /** Names that add a source, or change how values and paths are read. */
-    private static final String SOURCES = "mp[._]config[._]|smallrye[._]|config_ordinal|bootstrap\\.include|keystore_password"
-            + "|logins[._]file|server_working_dir|user\\.dir|java\\.security\\.(properties|manager)|enable_fips";
+    private static final String SOURCES =
+            "mp[._]config[._]|smallrye[._]|config_ordinal|bootstrap\\.include|keystore_password"
+                    + "|logins[._]file|server_working_dir|user\\.dir|java\\.security\\.(properties|manager)|enable_fips";
 
     private static final String ANY = SETTINGS + "|" + SOURCES + "|java\\.io\\.tmpdir|java\\.net\\.|jdk\\.net\\.";
 
@@ -31,11 +33,13 @@ record EarlySettings(Map<String, String> properties, Map<String, String> environ
     private static final Predicate<String> SOURCE = finds("^(" + SOURCES + ")");
     private static final Predicate<String> RELEVANT_NAME = finds("^(" + ANY + ")");
     private static final Predicate<String> RELEVANT_OPTION = finds("-D[\"']?(" + ANY + ")|\\$");
-    private static final Predicate<String> OPTIONS_FILE = finds("(^|\\s)[\"']?(@|-XX:VMOptionsFile|-Xoptionsfile|-Xbootclasspath|-javaagent)");
-    private static final Predicate<String> RELEVANT_XML =
-            finds("<(include|appProperties|classloader|!DOCTYPE)\\b|[\"']global[\"']|\\bname\\s*=\\s*[\"'](" + ANY + ")");
+    private static final Predicate<String> OPTIONS_FILE =
+            finds("(^|\\s)[\"']?(@|-XX:VMOptionsFile|-Xoptionsfile|-Xbootclasspath|-javaagent)");
+    private static final Predicate<String> RELEVANT_XML = finds(
+            "<(include|appProperties|classloader|!DOCTYPE)\\b|[\"']global[\"']|\\bname\\s*=\\s*[\"'](" + ANY + ")");
 
-    private static final Pattern DEFAULT = Pattern.compile("<variable name=\"([a-z.-]+)\" defaultValue=\"([^\"&]*)\"/>");
+    private static final Pattern DEFAULT =
+            Pattern.compile("<variable name=\"([a-z.-]+)\" defaultValue=\"([^\"&]*)\"/>");
     private static final String SHIPPED_INCLUDE = "<include location=\"${logins.file}\"/>";
 
     /** Returns the settings; empty if only Open Liberty can tell them. */
@@ -48,7 +52,8 @@ record EarlySettings(Map<String, String> properties, Map<String, String> environ
                         .filter(variable -> variable.getKey().matches(".*JAVA_(TOOL_)?OPTIONS"))
                         .map(Map.Entry::getValue)
                         .anyMatch(RELEVANT_OPTION.or(OPTIONS_FILE))
-                || Stream.concat(environment.keySet().stream(), settings.properties.keySet().stream()).anyMatch(SOURCE)
+                || Stream.concat(environment.keySet().stream(), settings.properties.keySet().stream())
+                        .anyMatch(SOURCE)
                 || !settings.names().stream().filter(SETTING).allMatch(settings::isPlain);
         return isUnknown ? Optional.empty() : Optional.of(settings);
     }
@@ -60,7 +65,9 @@ record EarlySettings(Map<String, String> properties, Map<String, String> environ
     }
 
     List<String> names() {
-        return Stream.of(properties, environment, defaults).flatMap(source -> source.keySet().stream()).toList();
+        return Stream.of(properties, environment, defaults)
+                .flatMap(source -> source.keySet().stream())
+                .toList();
     }
 
     /** Leaves out the values, which can be secrets. */
@@ -99,11 +106,13 @@ record EarlySettings(Map<String, String> properties, Map<String, String> environ
 
     private static Map<String, String> defaults(ServerFiles files) throws IOException {
         var defaults = new HashMap<String, String>();
-        DEFAULT.matcher(files.serverXml()).results().forEach(variable -> defaults.put(
-                variable.group(1),
-                variable.group(2)
-                        .replace("${server.config.dir}", files.server().toString())
-                        .replace("${server.output.dir}", files.output().toString())));
+        DEFAULT.matcher(files.serverXml())
+                .results()
+                .forEach(variable -> defaults.put(
+                        variable.group(1),
+                        variable.group(2)
+                                .replace("${server.config.dir}", files.server().toString())
+                                .replace("${server.output.dir}", files.output().toString())));
         return defaults;
     }
 

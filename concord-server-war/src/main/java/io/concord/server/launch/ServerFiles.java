@@ -1,18 +1,18 @@
 package io.concord.server.launch;
 
-import java.util.ArrayList;
 import io.concord.server.certificates.ContainerStores;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.io.StringReader;
 import java.util.zip.ZipFile;
 
 /**
@@ -24,7 +24,8 @@ import java.util.zip.ZipFile;
  */
 record ServerFiles(Path home, Path user, Path output) {
     private static final Pattern COMMENT = Pattern.compile("<!--.*?-->", Pattern.DOTALL);
-    private static final Pattern USERS = Pattern.compile("Registry|quickStartSecurity|application-bnd|<(application|enterpriseApplication)\\s");
+    private static final Pattern USERS =
+            Pattern.compile("Registry|quickStartSecurity|application-bnd|<(application|enterpriseApplication)\\s");
     private static final String PASSWORDS = "passwords.properties";
 
     Path server() {
@@ -83,7 +84,9 @@ record ServerFiles(Path home, Path user, Path output) {
     Set<String> propertyNames() throws IOException {
         var all = properties(server().resolve("bootstrap.properties"));
         try (var war = new ZipFile(server().resolve("apps/concord-server.war").toFile())) {
-            for (var entry : war.stream().filter(one -> one.getName().endsWith("/microprofile-config.properties")).toList()) {
+            for (var entry : war.stream()
+                    .filter(one -> one.getName().endsWith("/microprofile-config.properties"))
+                    .toList()) {
                 all.load(war.getInputStream(entry));
             }
         }
@@ -92,7 +95,8 @@ record ServerFiles(Path home, Path user, Path output) {
 
     /** Returns the password that the start script has generated for Open Liberty's key store. */
     Optional<String> generatedPassword() throws IOException {
-        return Optional.ofNullable(properties(variables().resolve(PASSWORDS)).getProperty(ContainerStores.PASSWORD_VARIABLE));
+        return Optional.ofNullable(
+                properties(variables().resolve(PASSWORDS)).getProperty(ContainerStores.PASSWORD_VARIABLE));
     }
 
     private Path variables() {
@@ -100,7 +104,9 @@ record ServerFiles(Path home, Path user, Path output) {
     }
 
     private List<Path> dropins() throws IOException {
-        return Stream.of(list(server().resolve("configDropins/defaults")), list(server().resolve("configDropins/overrides")))
+        return Stream.of(
+                        list(server().resolve("configDropins/defaults")),
+                        list(server().resolve("configDropins/overrides")))
                 .flatMap(List::stream)
                 .filter(file -> file.toString().toLowerCase(Locale.ROOT).endsWith(".xml"))
                 .toList();
@@ -125,7 +131,10 @@ record ServerFiles(Path home, Path user, Path output) {
     private static List<String> lines(Path... files) throws IOException {
         var lines = new ArrayList<String>();
         for (var file : files) {
-            text(file).lines().filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(lines::add);
+            text(file)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .forEach(lines::add);
         }
         return lines;
     }

@@ -1,7 +1,7 @@
 package io.concord.server.ops;
 
-import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.config.NodeConfig;
+import io.concord.server.http.warmup.WarmUp;
 import io.concord.server.service.Cluster;
 import io.concord.server.service.ClusterStatus;
 import jakarta.enterprise.context.Dependent;

@@ -1,15 +1,10 @@
 package io.concord.server.service;
 
-import io.concord.core.model.EntryName;
-import io.concord.core.access.Grant;
-import io.concord.core.model.Key;
-import io.concord.core.access.KeyPattern;
-import java.util.List;
-import java.util.Map;
-import io.concord.core.model.Namespace;
-import io.concord.core.access.NamespacePattern;
 import io.concord.core.access.Access;
+import io.concord.core.access.Grant;
 import io.concord.core.access.Identity;
+import io.concord.core.access.KeyPattern;
+import io.concord.core.access.NamespacePattern;
 import io.concord.core.access.Permission;
 import io.concord.core.access.Role;
 import io.concord.core.access.Rules;
@@ -17,6 +12,9 @@ import io.concord.core.access.Verb;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.model.Author;
 import io.concord.core.model.AuthorName;
+import io.concord.core.model.EntryName;
+import io.concord.core.model.Key;
+import io.concord.core.model.Namespace;
 import io.concord.core.model.Reason;
 import io.concord.core.model.Token;
 import io.concord.core.protocol.ErrorCode;
@@ -24,6 +22,8 @@ import io.concord.core.state.KeyspaceView;
 import io.concord.core.state.StoredLease;
 import io.concord.core.token.TokenId;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -57,9 +57,16 @@ public record Caller(
 
     /** This node, when it sends requests to itself before it is ready. Its only grant is to read {@link #WARM_UP_ENTRY}. */
     public static final Caller WARM_UP = new Caller(
-            new Identity(new Author("urn:concord:node", "warm-up"), Set.of(), Map.of(),
-                    List.of(new Grant(new NamespacePattern(WARM_UP_ENTRY.namespace().toString()), new KeyPattern(WARM_UP_ENTRY.key().text()), Set.of(Verb.READ)))),
-            Optional.empty(), Optional.empty());
+            new Identity(
+                    new Author("urn:concord:node", "warm-up"),
+                    Set.of(),
+                    Map.of(),
+                    List.of(new Grant(
+                            new NamespacePattern(WARM_UP_ENTRY.namespace().toString()),
+                            new KeyPattern(WARM_UP_ENTRY.key().text()),
+                            Set.of(Verb.READ)))),
+            Optional.empty(),
+            Optional.empty());
 
     /** Creates a caller that has roles, but no claims or grants of its own. */
     public Caller(Author author, Optional<Token> token, Set<Role> roles, Optional<Instant> expiresAt) {

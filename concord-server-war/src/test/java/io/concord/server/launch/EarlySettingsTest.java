@@ -1,18 +1,19 @@
 package io.concord.server.launch;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads the shipped files of the server, with the changes that operators make. */
 class EarlySettingsTest {
@@ -34,7 +35,9 @@ class EarlySettingsTest {
     @Test
     void a_system_property_overrides_the_environment_which_overrides_a_default() throws IOException {
         var settings = EarlySettings.read(
-                        files, Map.of("CONCORD_NODE_ID", "n1", "CONCORD_HTTP_PORT", "81"), List.of("-Xmx1g", "-Dconcord.node.id=n2"))
+                        files,
+                        Map.of("CONCORD_NODE_ID", "n1", "CONCORD_HTTP_PORT", "81"),
+                        List.of("-Xmx1g", "-Dconcord.node.id=n2"))
                 .orElseThrow();
 
         assertThat(settings.value("concord.node.id")).contains("n2");
@@ -90,7 +93,11 @@ class EarlySettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"server.xml, <basicRegistry/>", "server.xml, <webApplication/>", "configDropins/overrides/mine.xml, <server/>"})
+    @CsvSource({
+        "server.xml, <basicRegistry/>",
+        "server.xml, <webApplication/>",
+        "configDropins/overrides/mine.xml, <server/>"
+    })
     void users_and_applications_of_the_operator_keep_the_login_features(String file, String line) throws IOException {
         append(file, line);
 

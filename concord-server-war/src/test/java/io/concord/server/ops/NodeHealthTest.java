@@ -1,8 +1,5 @@
 package io.concord.server.ops;
 
-import io.concord.server.http.warmup.OwnPort;
-import io.concord.server.http.warmup.WarmUp;
-import io.concord.server.http.callers.WarmUpToken;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.server.audit.AuditSettings;
@@ -16,6 +13,9 @@ import io.concord.server.config.Member;
 import io.concord.server.config.NodeConfig;
 import io.concord.server.config.RaftSettings;
 import io.concord.server.config.ReadBarrier;
+import io.concord.server.http.callers.WarmUpToken;
+import io.concord.server.http.warmup.OwnPort;
+import io.concord.server.http.warmup.WarmUp;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,7 +38,8 @@ class NodeHealthTest {
     private Optional<String> tokensAlarm = Optional.empty();
     private Optional<String> pause = Optional.empty();
     private final WarmUp warmUp = new WarmUp(Duration.ofHours(1));
-    private final NodeHealth health = new NodeHealth(new Probes(cluster, config(), () -> tokensAlarm, () -> pause, warmUp));
+    private final NodeHealth health =
+            new NodeHealth(new Probes(cluster, config(), () -> tokensAlarm, () -> pause, warmUp));
 
     @BeforeAll
     static void answerInPlaceOfTheContainer() {
@@ -55,7 +56,8 @@ class NodeHealthTest {
         try (warmUp) {
             warmUp.start(Optional.of(new OwnPort("*", 0, Optional.empty())), new WarmUpToken(), () -> false);
 
-            assertThat(health.ready().call().getData().orElseThrow()).containsEntry("reason", "loading the code for requests");
+            assertThat(health.ready().call().getData().orElseThrow())
+                    .containsEntry("reason", "loading the code for requests");
         }
         assertThat(health.ready().call().getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
     }

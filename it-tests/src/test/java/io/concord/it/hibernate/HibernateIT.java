@@ -84,7 +84,8 @@ class HibernateIT {
         var documented = Examples.of(DOCUMENT, "properties");
         // The first block is for Spring Boot.
         Files.writeString(files.resolve("hibernate.properties"), documented.get(1));
-        var filter = Examples.of("docs/reference/hibernate-reference.md", "properties").get(0);
+        var filter = Examples.of("docs/reference/hibernate-reference.md", "properties")
+                .get(0);
         Files.writeString(
                 files.resolve("concord.properties"),
                 (shared ? filter : documented.get(2))

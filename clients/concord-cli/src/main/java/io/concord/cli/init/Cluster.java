@@ -42,7 +42,10 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
     }
 
     private static List<String> words(Properties values, String key) {
-        return WORD.matcher(values.getProperty(key, "")).results().map(word -> word.group()).toList();
+        return WORD.matcher(values.getProperty(key, ""))
+                .results()
+                .map(word -> word.group())
+                .toList();
     }
 
     String text() {
@@ -75,14 +78,17 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
     }
 
     private Cluster with(Member added) {
-        if (isCompose && (!added.id().equals(added.host().name()) || added.host().isLoopback())) {
-            throw CommandFailure.usage("with compose, '" + added.id() + "' cannot have the host '" + added.host().name()
+        if (isCompose
+                && (!added.id().equals(added.host().name()) || added.host().isLoopback())) {
+            throw CommandFailure.usage("with compose, '" + added.id() + "' cannot have the host '"
+                    + added.host().name()
                     + "': id and host are the name of the service. Write only ids in lower case, such as n1 n2 n3");
         }
         for (var member : members) {
             // Some file systems ignore case in the names of folders.
             if (member.id().equalsIgnoreCase(added.id())) {
-                throw CommandFailure.usage("there is already a member '" + member.id() + "'. Give each member its own id");
+                throw CommandFailure.usage(
+                        "there is already a member '" + member.id() + "'. Give each member its own id");
             }
             if (member.host().isLoopback() != added.host().isLoopback()) {
                 throw CommandFailure.usage(member.peerAddress() + " and " + added.peerAddress()
@@ -103,7 +109,9 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
 
     /** Returns the names and addresses for the certificate of a member. */
     List<String> hostsOf(Member member) {
-        return Stream.concat(Stream.of(member.host()), names.stream()).map(Host::name).toList();
+        return Stream.concat(Stream.of(member.host()), names.stream())
+                .map(Host::name)
+                .toList();
     }
 
     String peerAddresses() {
@@ -112,7 +120,8 @@ record Cluster(List<Member> members, List<Host> names, boolean isCompose) {
 
     String endpoints() {
         return members.stream()
-                .map(member -> "https://" + (isCompose ? new Host("127.0.0.1") : member.host()).withPort(member.httpsPort()))
+                .map(member ->
+                        "https://" + (isCompose ? new Host("127.0.0.1") : member.host()).withPort(member.httpsPort()))
                 .collect(joining(","));
     }
 }

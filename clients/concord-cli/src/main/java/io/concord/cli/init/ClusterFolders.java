@@ -63,7 +63,8 @@ record ClusterFolders(Path directory, Clock clock) {
                 files.file(member.id() + "/founding/bootstrap", memberMode(cluster), bootstrap);
             }
             if (cluster.isCompose()) {
-                var empty = Templates.compose(String.valueOf(directory.toRealPath().getFileName()), image);
+                var empty =
+                        Templates.compose(String.valueOf(directory.toRealPath().getFileName()), image);
                 files.file(COMPOSE, PUBLIC, Templates.withServices(empty, cluster.members()));
             }
             description(files, cluster);
@@ -80,11 +81,13 @@ record ClusterFolders(Path directory, Clock clock) {
         try (var files = change()) {
             var before = Cluster.read(directory.resolve(DESCRIPTION));
             var cluster = before.withMembers(members);
-            var added = cluster.members().subList(before.members().size(), cluster.members().size());
+            var added = cluster.members()
+                    .subList(before.members().size(), cluster.members().size());
             var authority = authority();
             if (authority.endsSoon()) {
-                throw CommandFailure.local("the authority is valid until " + authority.pair().end()
-                        + ", which is too short for a new certificate. First extend it with 'concord init --renew'");
+                throw CommandFailure.local(
+                        "the authority is valid until " + authority.pair().end()
+                                + ", which is too short for a new certificate. First extend it with 'concord init --renew'");
             }
             for (var member : added) {
                 requireNew(member);

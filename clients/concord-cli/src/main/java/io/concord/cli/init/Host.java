@@ -23,13 +23,15 @@ record Host(String name) {
     static Host parse(String text) {
         var host = new Host(text.toLowerCase(Locale.ROOT).replaceFirst("^\\[(.*:.*)]$", "$1"));
         var address = host.address();
-        if (address.isEmpty() && (text.length() > LENGTH_MAX || !DNS_NAME.matcher(host.name).matches())) {
+        if (address.isEmpty()
+                && (text.length() > LENGTH_MAX || !DNS_NAME.matcher(host.name).matches())) {
             throw CommandFailure.usage("'" + text + "' is not a host. Write an IP address, or a DNS name of letters,"
                     + " digits and '-' with dots between its parts");
         }
-        if (address.filter(ip -> ip.isAnyLocalAddress() || ip.isMulticastAddress()).isPresent()) {
-            throw CommandFailure.usage(
-                    "'" + text + "' is not the address of one machine. Write the address that other machines connect to");
+        if (address.filter(ip -> ip.isAnyLocalAddress() || ip.isMulticastAddress())
+                .isPresent()) {
+            throw CommandFailure.usage("'" + text
+                    + "' is not the address of one machine. Write the address that other machines connect to");
         }
         return host;
     }
@@ -40,7 +42,9 @@ record Host(String name) {
 
     /** Returns a text that is equal for hosts that are known to share their ports. */
     String machine() {
-        return isLoopback() ? "localhost" : address().map(InetAddress::getHostAddress).orElse(name);
+        return isLoopback()
+                ? "localhost"
+                : address().map(InetAddress::getHostAddress).orElse(name);
     }
 
     String withPort(int port) {

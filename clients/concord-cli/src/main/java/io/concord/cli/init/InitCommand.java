@@ -112,8 +112,9 @@ public final class InitCommand extends TerminalCommand {
         var version = Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "latest");
         folders.create(cluster, Objects.requireNonNullElse(image, "concord:" + version));
         if (members.size() % 2 == 0) {
-            terminal().warn(members.size() + " members survive no more failures than " + (members.size() - 1)
-                    + "; prefer an odd number");
+            terminal()
+                    .warn(members.size() + " members survive no more failures than " + (members.size() - 1)
+                            + "; prefer an odd number");
         }
         return steps.created(cluster);
     }
@@ -123,7 +124,8 @@ public final class InitCommand extends TerminalCommand {
         var script = home.resolve("bin/concord").toAbsolutePath().normalize();
         var here = Path.of("").toAbsolutePath();
         return Files.exists(script)
-                ? ShellText.quote((script.startsWith(here) ? Path.of(".").resolve(here.relativize(script)) : script).toString())
+                ? ShellText.quote(
+                        (script.startsWith(here) ? Path.of(".").resolve(here.relativize(script)) : script).toString())
                 : "concord";
     }
 }

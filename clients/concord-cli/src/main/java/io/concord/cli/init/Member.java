@@ -59,7 +59,8 @@ record Member(String id, Host host, int clusterPort, int httpsPort, int httpPort
             throw CommandFailure.usage("port " + port + " of " + id + " is invalid. Use 1 to " + PORT_MAX);
         }
         if (!used.add(port)) {
-            throw CommandFailure.usage("port " + port + " of " + id + " is used twice on its host. Choose another port");
+            throw CommandFailure.usage(
+                    "port " + port + " of " + id + " is used twice on its host. Choose another port");
         }
         return port;
     }

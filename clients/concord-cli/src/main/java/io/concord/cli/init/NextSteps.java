@@ -72,7 +72,8 @@ record NextSteps(Path directory, String concord) {
 
     /** @param count how many members at the end of the cluster's list are new */
     String added(Cluster cluster, int count) {
-        var added = cluster.members().subList(cluster.members().size() - count, cluster.members().size());
+        var added = cluster.members()
+                .subList(cluster.members().size() - count, cluster.members().size());
         var start = cluster.isCompose()
                 ? "Start each new member:\n    cd " + path("") + "\n    docker compose up -d " + ids(added, " ")
                 : "Copy each new folder to its host, and start the member.\n   " + SYSTEMD + "\n" + servers(added);

@@ -30,7 +30,8 @@ final class StagedFiles implements Closeable {
         this.directory = directory;
         stage = directory.resolve(FOLDER);
         try {
-            Files.createDirectory(stage, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(
+                    stage, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } catch (FileAlreadyExistsException e) {
             throw CommandFailure.local(
                     stage + " exists: another 'concord init' is running, or was killed. If none is running, delete that"
@@ -43,9 +44,11 @@ final class StagedFiles implements Closeable {
     void folder(String name, String mode) throws IOException {
         var target = directory.resolve(name);
         if (Files.exists(target) && !(Files.isDirectory(target) && Files.isWritable(target))) {
-            throw CommandFailure.local(target + " is not a folder that this user can write to. Run the command as its owner");
+            throw CommandFailure.local(
+                    target + " is not a folder that this user can write to. Run the command as its owner");
         }
-        Files.setPosixFilePermissions(Files.createDirectory(stage.resolve(name)), PosixFilePermissions.fromString(mode));
+        Files.setPosixFilePermissions(
+                Files.createDirectory(stage.resolve(name)), PosixFilePermissions.fromString(mode));
         names.add(name);
     }
 

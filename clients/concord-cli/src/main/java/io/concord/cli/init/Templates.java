@@ -41,7 +41,8 @@ final class Templates {
                         member.httpPort());
         return cluster.isCompose()
                 ? text
-                : text + "\n# Heap size. In a container, delete this setting: the heap then follows the limit of memory.\nJVM_ARGS=-Xmx1g\n";
+                : text
+                        + "\n# Heap size. In a container, delete this setting: the heap then follows the limit of memory.\nJVM_ARGS=-Xmx1g\n";
     }
 
     /** The start script {@code concord-server} checks the time. */
@@ -73,7 +74,8 @@ final class Templates {
 
     /** Inserts the services and volumes of members into a compose file, and keeps all its lines. */
     static String withServices(String compose, List<Member> members) {
-        var withServices = insert(compose, "services:", members, member -> """
+        var withServices =
+                insert(compose, "services:", members, member -> """
                   "%1$s":
                     <<: *member
                     env_file: ./%1$s/concord.env
@@ -84,7 +86,11 @@ final class Templates {
                       - %1$s-data:/concord/data
                       - %1$s-run:/concord/run
                 """.formatted(member.id(), member.httpsPort()));
-        return insert(withServices, "volumes:", members, member -> "  " + member.id() + "-data:\n  " + member.id() + "-run:\n");
+        return insert(
+                withServices,
+                "volumes:",
+                members,
+                member -> "  " + member.id() + "-data:\n  " + member.id() + "-run:\n");
     }
 
     private static String insert(String compose, String heading, List<Member> members, Function<Member, String> lines) {

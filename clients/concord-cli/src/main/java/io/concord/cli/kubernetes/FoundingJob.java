@@ -79,7 +79,8 @@ public final class FoundingJob {
         return switch (answer.statusCode()) {
             case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_ACCEPTED -> Optional.of(answer.body());
             case HttpURLConnection.HTTP_NOT_FOUND -> Optional.empty();
-            default -> throw new IOException(method + " " + path + " got " + answer.statusCode() + ": " + answer.body());
+            default ->
+                throw new IOException(method + " " + path + " got " + answer.statusCode() + ": " + answer.body());
         };
     }
 }

@@ -46,7 +46,9 @@ class InitCommandTest {
         assertThat(names("n3")).contains("fd00:0:0:0:0:0:0:3");
         assertAccepts(certificate("client/ca.crt"), certificate("n3/tls.crt"));
         assertThat(file("n1/tokens.secret")).hasSameTextualContentAs(file("n2/tokens.secret"));
-        assertThat(file("n2/concord.env")).content().contains("=n1=host1.example:7800,n2=10.0.0.2:7800,n3=[fd00::3]:7800\n", "HTTPS_HOST=*\n");
+        assertThat(file("n2/concord.env"))
+                .content()
+                .contains("=n1=host1.example:7800,n2=10.0.0.2:7800,n3=[fd00::3]:7800\n", "HTTPS_HOST=*\n");
         assertThat(modes("", "n1", "authority")).containsOnly("rwx------");
         assertThat(modes("n1/tls.key", "n1/tokens.secret", "authority/ca.key")).containsOnly("rw-------");
         assertThat(contents().values()).noneMatch(text -> text.contains(root.toString()));
@@ -56,7 +58,9 @@ class InitCommandTest {
     void members_on_one_host_get_different_ports_and_stay_on_loopback() {
         init(0, "n1=localhost n2=127.0.0.1:7900:9444 n3=127.0.0.1");
 
-        assertThat(file("n3/concord.env")).content().contains("n3=127.0.0.1:7801\n", "HTTPS_PORT=9445\n", "HTTP_PORT=9082\n", "HTTPS_HOST=127.0.0.1\n");
+        assertThat(file("n3/concord.env"))
+                .content()
+                .contains("n3=127.0.0.1:7801\n", "HTTPS_PORT=9445\n", "HTTP_PORT=9082\n", "HTTPS_HOST=127.0.0.1\n");
     }
 
     @Test
@@ -64,7 +68,9 @@ class InitCommandTest {
         init(0, "n1=[::1]");
         var moved = Files.move(file("client"), root.resolve("moved"));
 
-        var access = new AccessOptions(Map.of("CONCORD_PROFILES", moved + "/profiles.properties", "CONCORD_TOKEN_FILE", moved + "/missing")).accessWith("proof");
+        var access = new AccessOptions(Map.of(
+                        "CONCORD_PROFILES", moved + "/profiles.properties", "CONCORD_TOKEN_FILE", moved + "/missing"))
+                .accessWith("proof");
 
         assertThat(access.authorities()).contains(moved.resolve("ca.crt"));
         assertThat(access.endpoints()).containsExactly(URI.create("https://[::1]:9443"));
@@ -190,13 +196,18 @@ class InitCommandTest {
     @Test
     void compose_gets_open_folders_in_a_private_directory_and_its_file_keeps_edits() throws IOException {
         init(0, "--compose n1 --image example/concord:2");
-        Files.writeString(file("compose.yaml"), Files.readString(file("compose.yaml")).replace(":-1g", ":-4g"));
+        Files.writeString(
+                file("compose.yaml"), Files.readString(file("compose.yaml")).replace(":-1g", ":-4g"));
 
         init(0, "--add n2");
 
         Map<String, Object> compose = new Yaml().load(Files.readString(file("compose.yaml")));
         assertThat(compose).containsEntry("name", "mycluster");
-        assertThat(compose).extractingByKey("services").extracting("n2").asString().contains("127.0.0.1:9444:9443", ":-4g", "example/concord:2");
+        assertThat(compose)
+                .extractingByKey("services")
+                .extracting("n2")
+                .asString()
+                .contains("127.0.0.1:9444:9443", ":-4g", "example/concord:2");
         assertThat(compose).extractingByKey("volumes").asString().contains("n1-data", "n2-data");
         assertThat(file("n2/concord.env")).content().contains("n2=n2:7800", "HTTPS_PORT=9443", "HTTP_PORT=9080");
         assertThat(modes("", "n1", "n1/founding", "n1/tls.key", "authority/ca.key"))
@@ -204,13 +215,16 @@ class InitCommandTest {
     }
 
     private void createAt(Instant time) throws IOException {
-        new ClusterFolders(file(""), Clock.fixed(time, ZoneOffset.UTC)).create(Cluster.empty(false).withMembers(List.of("n1")), "");
+        new ClusterFolders(file(""), Clock.fixed(time, ZoneOffset.UTC))
+                .create(Cluster.empty(false).withMembers(List.of("n1")), "");
     }
 
     private String init(int exitCode, String arguments) {
         var text = new StringWriter();
         var words = Stream.concat(Stream.of("init", "--dir", file("").toString()), Stream.of(arguments.split(" ")));
-        assertThat(Concord.run(Terminal.plain(text, text), words.toArray(String[]::new))).as("%s", text).isEqualTo(exitCode);
+        assertThat(Concord.run(Terminal.plain(text, text), words.toArray(String[]::new)))
+                .as("%s", text)
+                .isEqualTo(exitCode);
         return text.toString();
     }
 
@@ -230,14 +244,17 @@ class InitCommandTest {
         var contents = new TreeMap<String, String>();
         try (var paths = Files.walk(file(""))) {
             for (var path : paths.toList()) {
-                contents.put(file("").relativize(path).toString(), Files.isDirectory(path) ? "" : Files.readString(path));
+                contents.put(
+                        file("").relativize(path).toString(), Files.isDirectory(path) ? "" : Files.readString(path));
             }
         }
         return contents;
     }
 
     private List<String> names(String id) throws Exception {
-        return certificate(id + "/tls.crt").getSubjectAlternativeNames().stream().map(name -> String.valueOf(name.get(1))).toList();
+        return certificate(id + "/tls.crt").getSubjectAlternativeNames().stream()
+                .map(name -> String.valueOf(name.get(1)))
+                .toList();
     }
 
     private X509Certificate certificate(String name) throws Exception {
@@ -249,6 +266,7 @@ class InitCommandTest {
     private static void assertAccepts(X509Certificate authority, X509Certificate member) throws Exception {
         var parameters = new PKIXParameters(Set.of(new TrustAnchor(authority, null)));
         parameters.setRevocationEnabled(false);
-        CertPathValidator.getInstance("PKIX").validate(CertificateFactory.getInstance("X.509").generateCertPath(List.of(member)), parameters);
+        CertPathValidator.getInstance("PKIX")
+                .validate(CertificateFactory.getInstance("X.509").generateCertPath(List.of(member)), parameters);
     }
 }

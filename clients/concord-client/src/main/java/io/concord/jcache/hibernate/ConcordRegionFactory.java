@@ -132,7 +132,8 @@ public class ConcordRegionFactory extends JCacheRegionFactory {
 
     private static <T> T required(@Nullable T fromExtension) {
         return Objects.requireNonNull(
-                fromExtension, "Hibernate has not found the services in Concord's jar; see docs/reference/hibernate-reference.md");
+                fromExtension,
+                "Hibernate has not found the services in Concord's jar; see docs/reference/hibernate-reference.md");
     }
 
     private UUID label(UUID mapping) {

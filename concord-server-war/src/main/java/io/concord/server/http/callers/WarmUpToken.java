@@ -1,10 +1,11 @@
 package io.concord.server.http.callers;
 
 import io.concord.server.token.CallerCache;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.servlet.http.HttpServletRequest;
-import org.jspecify.annotations.Nullable;
+import jakarta.ws.rs.core.HttpHeaders;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /** The token of {@link Caller#WARM_UP}. It is random, known only to this process, and valid only during the warm-up. Thread-safe. */
 public final class WarmUpToken {
     /** A hash, so that the time of a comparison says nothing about the token. */

@@ -1,17 +1,17 @@
 package io.concord.server.http.warmup;
 
-import java.security.GeneralSecurityException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.security.KeyStore;
-import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import java.util.Set;
-import java.net.Socket;
-import java.security.cert.X509Certificate;
-import javax.net.ssl.TrustManagerFactory;
 import java.net.Proxy;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
  * A port of this node for clients.
@@ -33,7 +33,9 @@ public record OwnPort(String host, int port, Optional<X509Certificate> certifica
             socket.setTcpNoDelay(true);
             return certificate.isEmpty()
                     ? socket
-                    : trusting(certificate.get()).getSocketFactory().createSocket(socket, address.getHostAddress(), port, true);
+                    : trusting(certificate.get())
+                            .getSocketFactory()
+                            .createSocket(socket, address.getHostAddress(), port, true);
         } catch (IOException e) {
             socket.close();
             throw e;

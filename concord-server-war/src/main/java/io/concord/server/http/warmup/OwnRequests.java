@@ -1,21 +1,22 @@
 package io.concord.server.http.warmup;
 
+import io.concord.core.protocol.Headers;
+import io.concord.core.protocol.Routes;
 import io.concord.core.protocol.batch.BatchCodec;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.core.protocol.batch.BatchRequest;
-import java.io.BufferedReader;
-import java.nio.ByteBuffer;
-import io.concord.server.service.Caller;
 import io.concord.core.protocol.batch.ConnectionRequest;
-import io.concord.core.protocol.Headers;
+import io.concord.server.service.Caller;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Writer;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
-import io.concord.core.protocol.Routes;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.io.Writer;
+
 /** One request of each kind that clients send. None changes data. The JDK's HTTP client would take longer to load than all of them. */
 record OwnRequests(OwnPort port, String authorization) {
     /** Its last two digits tell OpenTelemetry not to record the request (W3C Trace Context). */
@@ -44,7 +45,8 @@ record OwnRequests(OwnPort port, String authorization) {
 
     private void exchange(String request, String header, byte[] body, int status) throws IOException {
         try (var socket = port.connect()) {
-            socket.getOutputStream().write(head(request, header + "\r\nConnection: close\r\nContent-Length: " + body.length));
+            socket.getOutputStream()
+                    .write(head(request, header + "\r\nConnection: close\r\nContent-Length: " + body.length));
             socket.getOutputStream().write(body);
             answer(socket, request, status).transferTo(Writer.nullWriter());
         }
@@ -66,7 +68,14 @@ record OwnRequests(OwnPort port, String authorization) {
     }
 
     private byte[] head(String request, String headers) {
-        return String.join("\r\n", request + " HTTP/1.1", "Host: localhost", "Authorization: " + authorization, NOT_TRACED, headers, "\r\n")
+        return String.join(
+                        "\r\n",
+                        request + " HTTP/1.1",
+                        "Host: localhost",
+                        "Authorization: " + authorization,
+                        NOT_TRACED,
+                        headers,
+                        "\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -85,6 +94,11 @@ record OwnRequests(OwnPort port, String authorization) {
 
     /** Returns a frame for at most 125 bytes, with a mask of zeros (RFC 6455 §5.2). */
     private static byte[] frame(int kind, byte[] payload) {
-        return ByteBuffer.allocate(6 + payload.length).put((byte) kind).put((byte) (MASKED | payload.length)).putInt(0).put(payload).array();
+        return ByteBuffer.allocate(6 + payload.length)
+                .put((byte) kind)
+                .put((byte) (MASKED | payload.length))
+                .putInt(0)
+                .put(payload)
+                .array();
     }
 }

@@ -2,15 +2,15 @@ package io.concord.server.http.warmup;
 
 import io.concord.core.command.Command;
 import io.concord.core.command.CommandCodec;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.concord.server.service.Deadline;
 import io.concord.core.format.Format;
 import io.concord.core.format.FormatVersions;
+import io.concord.core.operation.Reply;
 import io.concord.core.state.Keyspace;
 import io.concord.core.state.KeyspaceView;
+import io.concord.server.service.Deadline;
 import io.concord.server.service.ReplicatedLog;
-import io.concord.core.operation.Reply;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** A log for the warm-up. It applies commands to a state of its own, which exists only in this node's memory. */
 final class ScratchLog implements ReplicatedLog {

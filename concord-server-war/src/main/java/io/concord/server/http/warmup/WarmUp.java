@@ -1,15 +1,15 @@
 package io.concord.server.http.warmup;
 
-import java.util.function.BooleanSupplier;
-import io.concord.server.service.Deadline;
-import java.time.Duration;
-import java.io.IOException;
-import io.concord.server.service.NamedThreads;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.concord.server.http.callers.WarmUpToken;
-import java.net.ConnectException;
+import io.concord.server.service.Deadline;
+import io.concord.server.service.NamedThreads;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Loads the code for requests in the background. It delays readiness until it ends or fails, and at most for a given time. */
 public final class WarmUp implements AutoCloseable {
@@ -32,7 +32,9 @@ public final class WarmUp implements AutoCloseable {
      */
     public void start(Optional<OwnPort> port, WarmUpToken token, BooleanSupplier canRead) {
         running = true;
-        new NamedThreads("concord-warm-up").newThread(() -> run(port, token, canRead)).start();
+        new NamedThreads("concord-warm-up")
+                .newThread(() -> run(port, token, canRead))
+                .start();
     }
 
     /** The time limit counts from the first call, so a caller asks only if the node is otherwise ready. */
@@ -66,7 +68,8 @@ public final class WarmUp implements AutoCloseable {
         }
     }
 
-    private void send(OwnPort port, WarmUpToken token, BooleanSupplier canRead) throws IOException, InterruptedException {
+    private void send(OwnPort port, WarmUpToken token, BooleanSupplier canRead)
+            throws IOException, InterruptedException {
         while (running) {
             try {
                 if (canRead.getAsBoolean()) {

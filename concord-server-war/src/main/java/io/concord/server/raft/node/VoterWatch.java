@@ -1,9 +1,10 @@
 package io.concord.server.raft.node;
 
-import java.util.List;
 import io.concord.raft.consensus.Membership;
 import io.concord.raft.replica.ReplicaStatus;
+import java.util.List;
 import java.util.function.Supplier;
+
 /** Logs the voters when this node first knows them, and whenever they change. For use by one thread. */
 final class VoterWatch {
     private static final System.Logger LOG = System.getLogger(VoterWatch.class.getName());

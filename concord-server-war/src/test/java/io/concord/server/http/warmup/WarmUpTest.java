@@ -1,14 +1,15 @@
 package io.concord.server.http.warmup;
 
-import java.time.Duration;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.util.Optional;
-import java.net.ServerSocket;
-import org.junit.jupiter.api.Test;
-import io.concord.server.http.callers.WarmUpToken;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.concord.server.http.callers.WarmUpToken;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** A warm-up that fails or hangs must not keep a node from becoming ready. */
 class WarmUpTest {
@@ -42,7 +43,8 @@ class WarmUpTest {
 
     private static WarmUp started(ServerSocket server, Duration delayMax) {
         var warmUp = new WarmUp(delayMax);
-        warmUp.start(Optional.of(new OwnPort("*", server.getLocalPort(), Optional.empty())), new WarmUpToken(), () -> true);
+        warmUp.start(
+                Optional.of(new OwnPort("*", server.getLocalPort(), Optional.empty())), new WarmUpToken(), () -> true);
         return warmUp;
     }
 }

@@ -24,7 +24,8 @@ record ConsoleLog(Path file) {
             .asPredicate();
 
     /** An event such as an election. The name of its logger looks like a key. */
-    private static final Predicate<String> EVENT = Pattern.compile("^\\[[^]]+] \\w+ \\S+ +A ").asPredicate();
+    private static final Predicate<String> EVENT =
+            Pattern.compile("^\\[[^]]+] \\w+ \\S+ +A ").asPredicate();
 
     /** Returns the last lines that report an error, or the last lines of any kind if none does. */
     List<String> meaningfulLines() {
@@ -32,7 +33,8 @@ record ConsoleLog(Path file) {
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .toList();
-        List<String> errors = lines.stream().filter(MEANINGFUL.and(EVENT.negate())).toList();
+        List<String> errors =
+                lines.stream().filter(MEANINGFUL.and(EVENT.negate())).toList();
         return last(errors.isEmpty() ? lines : errors);
     }
 

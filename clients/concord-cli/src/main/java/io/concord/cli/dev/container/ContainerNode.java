@@ -61,8 +61,9 @@ public final class ContainerNode {
 
     private static void requireWritable(Path directory) {
         if (!directory.toFile().mkdirs() && !Files.isWritable(directory)) {
-            throw CommandFailure.local("the container's user cannot write to " + directory + ". Mount a writable volume,"
-                    + " and run as a user of group 0. Existing data needs the user that created it");
+            throw CommandFailure.local(
+                    "the container's user cannot write to " + directory + ". Mount a writable volume,"
+                            + " and run as a user of group 0. Existing data needs the user that created it");
         }
     }
 

@@ -43,7 +43,8 @@ record CertificateMaker(Clock clock) {
 
     /** Creates an authority that can sign certificates of members, but not of other authorities. */
     IssuedCertificate authority(String clusterName) {
-        return selfSigned(new Party(new X500Principal("CN=Authority of the Concord cluster " + clusterName), newKeys()));
+        return selfSigned(
+                new Party(new X500Principal("CN=Authority of the Concord cluster " + clusterName), newKeys()));
     }
 
     /** Creates a new certificate with the name and the key of an authority. */
@@ -76,14 +77,17 @@ record CertificateMaker(Clock clock) {
             builder.addExtension(Extension.subjectAlternativeName, false, names(hosts));
             // The identifier has no serial number, so that it also fits an extended authority.
             builder.addExtension(
-                    Extension.authorityKeyIdentifier, false, utilities.createAuthorityKeyIdentifier(issuer.keys().getPublic()));
+                    Extension.authorityKeyIdentifier,
+                    false,
+                    utilities.createAuthorityKeyIdentifier(issuer.keys().getPublic()));
         });
     }
 
     private record Party(X500Principal name, KeyPair keys) {
         static Party of(IssuedCertificate issued) {
             var certificate = issued.certificate();
-            return new Party(certificate.getSubjectX500Principal(), new KeyPair(certificate.getPublicKey(), issued.key()));
+            return new Party(
+                    certificate.getSubjectX500Principal(), new KeyPair(certificate.getPublicKey(), issued.key()));
         }
     }
 
@@ -117,7 +121,8 @@ record CertificateMaker(Clock clock) {
     private static GeneralNames names(List<String> hosts) {
         return new GeneralNames(Stream.concat(hosts.stream(), Stream.of("localhost", "127.0.0.1"))
                 .distinct()
-                .map(host -> new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                .map(host ->
+                        new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
                 .toArray(GeneralName[]::new));
     }
 

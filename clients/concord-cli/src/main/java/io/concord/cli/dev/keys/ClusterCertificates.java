@@ -31,7 +31,8 @@ public record ClusterCertificates(Path directory, String clusterName, Clock cloc
         }
         var keystore = new CertificateStore(directory.resolve(nodeId + ".p12"), password);
         if (keystore.own().filter(own -> isGood(own, authority)).isEmpty()) {
-            keystore.writeOwn(new CertificateMaker(clock).member(authority, nodeId, List.of(nodeId)), authority.certificate());
+            keystore.writeOwn(
+                    new CertificateMaker(clock).member(authority, nodeId, List.of(nodeId)), authority.certificate());
         }
         return new MemberCredentials(keystore.file(), truststore.file(), passwordFile());
     }

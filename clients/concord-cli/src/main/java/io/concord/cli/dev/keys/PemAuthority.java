@@ -51,7 +51,8 @@ public final class PemAuthority {
         var own = new IssuedCertificate(key(key), certificate(certificate));
         var maker = new CertificateMaker(clock);
         if (!own.signed(maker.extended(own))) {
-            throw CommandFailure.local(key + " is not the key of " + certificate + ". Restore both files from one backup");
+            throw CommandFailure.local(
+                    key + " is not the key of " + certificate + ". Restore both files from one backup");
         }
         return new PemAuthority(own, maker);
     }
