@@ -81,8 +81,7 @@ build_demo() {
     sample=$home/$modules/target/concord-spring-sample.jar
     if ! has_command_line || is_outdated "$jar"; then
         modules=$modules,clients/concord-cli
-        mkdir -p "${without_console%/*}"
-        : >"$without_console"
+        mark_without_console
     elif [ -f "$sample" ] && ! is_sample_outdated; then
         return 0
     fi
@@ -91,6 +90,19 @@ build_demo() {
     { has_command_line && [ -f "$sample" ]; } || fail_incomplete "$jar or $sample"
     # Spring Boot gives the jar the fixed time of a reproducible build.
     touch "$sample"
+}
+
+# Succeeds for the versions that clients/concord-console/build.xml accepts.
+has_node() {
+    case $(node --version 2>/dev/null) in
+        v20.19.* | v20.[2-9][0-9].* | v22.1[2-9].* | v22.[2-9][0-9].* | v2[3-9].* | v[3-9][0-9].*) ;;
+        *) return 1 ;;
+    esac
+}
+
+mark_without_console() {
+    mkdir -p "${without_console%/*}"
+    : >"$without_console"
 }
 
 build_with_console() {
@@ -123,8 +135,8 @@ build_for() {
         return
     elif ! has_command_line; then
         printf '%s\n' "Building Concord without Open Liberty: the first time this takes a minute or two ..." >&2
-    elif [ "$starts" = embedded ] && [ -f "$without_console" ] && command -v node >/dev/null; then
-        printf '%s\n' "Building the console, which the demo has left out ..." >&2
+    elif [ "$starts" = embedded ] && [ -f "$without_console" ] && has_node; then
+        printf '%s\n' "Building the console, which the last build has left out ..." >&2
     elif ! is_outdated "$jar"; then
         return 0
     elif [ "$starts" = embedded ]; then
@@ -135,6 +147,12 @@ build_for() {
             || printf '%s\n' "concord: this build is older than its sources. The next start with 'bin/concord dev' builds it again." >&2
         return
     fi
-    build_with_console clients/concord-cli
+    if has_node; then
+        build_with_console clients/concord-cli
+    else
+        printf '%s\n' "The build leaves out the console, which needs Node.js 22.12 or newer." >&2
+        mark_without_console
+        build clients/concord-cli -Dconsole.skip=true
+    fi
     has_command_line || fail_incomplete "$jar"
 }

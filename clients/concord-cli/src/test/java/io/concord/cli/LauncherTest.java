@@ -109,7 +109,7 @@ class LauncherTest {
                 "echo \"built with $*\"; /bin/mkdir -p clients/concord-cli/target/lib; : > clients/concord-cli/target/concord-cli.jar");
 
         assertThat(run(Map.of(), launcher(), "dev --detach --embedded").text())
-                .contains("built with -B -Pquick -pl clients/concord-cli -am package")
+                .contains("built with -B -Pquick -pl clients/concord-cli -Dconsole.skip=true -am package")
                 .endsWith(" dev --detach --embedded\n");
         for (var line : List.of(
                 "dev --embedded",
@@ -143,7 +143,10 @@ class LauncherTest {
         assertThat(run(Map.of(), launcher(), "demo").text()).startsWith("java ");
         assertThat(run(Map.of(), launcher(), "dev --embedded").text()).startsWith("java ");
 
-        script(path.resolve("node"), "");
+        script(path.resolve("node"), "echo v18.19.0");
+        assertThat(run(Map.of(), launcher(), "dev --embedded").text()).startsWith("java ");
+
+        script(path.resolve("node"), "echo v22.12.0");
         assertThat(run(Map.of(), launcher(), "dev --embedded").text()).contains("-pl clients/concord-cli -am");
         assertThat(run(Map.of(), launcher(), "dev --embedded").text()).startsWith("java ");
 
