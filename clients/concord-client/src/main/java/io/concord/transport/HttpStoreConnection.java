@@ -208,7 +208,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
         return besideBatches(request);
     }
 
-    /** Returns the reason if no endpoint serves this client. Waits for two connect timeouts at most. */
+    /** Returns the reason if no endpoint serves this client. Waits for three connect timeouts at most. */
     public Optional<NoClusterException> checkCluster() {
         return startCheck.flatMap(StartCheck::run);
     }

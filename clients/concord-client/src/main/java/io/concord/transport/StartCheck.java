@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Asks all endpoints at once whether a cluster exists. An operation would retry until its timeout. One member's answer suffices, even
- * during an election: other instances may then have values, so evictions must wait for the cluster.
+ * Asks all endpoints at once whether a cluster exists. An operation would retry until its timeout. Only failed connections and
+ * refusals count against the cluster. If a member answers, or is only slow, other instances may have values, so evictions must wait.
  */
 record StartCheck(List<URI> endpoints, Liveness liveness, Duration connectTimeout) {
-    /** Waits for two connect timeouts at most. */
+    /** Waits for three connect timeouts at most. */
     Optional<NoClusterException> run() {
         var answers = new LinkedHashMap<URI, CompletableFuture<Answer>>();
         endpoints.forEach(endpoint -> answers.computeIfAbsent(endpoint, this::ask));
@@ -29,13 +29,13 @@ record StartCheck(List<URI> endpoints, Liveness liveness, Duration connectTimeou
 
     /** Tries twice, because the first connection of a JVM can spend its time on loading classes. */
     private CompletableFuture<Answer> ask(URI endpoint) {
-        long millis = 2 * connectTimeout.toMillis();
+        long millis = 3 * connectTimeout.toMillis();
         return liveness.probe(endpoint)
-                .thenCompose(first -> first instanceof Answer.NotServed && !first.isServing()
+                .thenCompose(first -> isUnreached(first)
                         ? liveness.probe(endpoint)
                         : CompletableFuture.completedFuture(first))
                 .completeOnTimeout(
-                        new Answer.NotServed("no answer within " + millis + " ms", false),
+                        new Answer.NotServed("no answer within " + millis + " ms", true),
                         millis,
                         TimeUnit.MILLISECONDS);
     }
@@ -51,13 +51,17 @@ record StartCheck(List<URI> endpoints, Liveness liveness, Duration connectTimeou
                     + reasons + ". Set CONCORD_TOKEN or concord.client.token-file;"
                     + " for a local server, 'bin/concord dev env' prints the token."));
         }
-        if (answers.values().stream().allMatch(answer -> answer.join() instanceof Answer.Refused)) {
-            // A proxy may pass the operations of caches, and refuse only the probe.
+        if (!answers.values().stream().allMatch(answer -> isUnreached(answer.join()))) {
+            // This JVM may be slow while it starts, or a proxy may refuse only the probe.
             return Optional.empty();
         }
         return Optional.of(new NoClusterException("The application runs uncached until Concord answers " + reasons
                 + ". To start a server, run 'bin/concord dev --embedded' in a checkout of Concord;"
                 + " 'bin/concord dev env' prints its address and token for the application."));
+    }
+
+    private static boolean isUnreached(Answer answer) {
+        return answer instanceof Answer.NotServed failed && !failed.isServing() && !failed.maybeCarriedOut();
     }
 
     private static String reason(Answer answer) {

@@ -1,5 +1,7 @@
 package io.concord.it.hibernate;
 
+import io.concord.jcache.api.ConcordCaches;
+import io.concord.cache.internal.OutageSource;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -32,8 +34,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
@@ -73,18 +73,31 @@ class NoClusterIT {
         log.removeHandler(handler);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void the_application_runs_uncached_until_its_server_starts(boolean isSilent) throws IOException {
-        var socket = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-        int port = socket.getLocalPort();
-        if (!isSilent) {
-            socket.close();
+    @Test
+    void a_slow_answer_at_the_start_is_no_outage() throws IOException {
+        try (var silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+                var provider = new ConcordCachingProvider()) {
+            var settings = new Properties();
+            settings.put("concord.client.preset", "local");
+            settings.put("concord.client.endpoints", "http://127.0.0.1:" + silent.getLocalPort());
+            settings.put("concord.client.token", "unknown");
+
+            var manager = provider.getCacheManager(null, null, settings).unwrap(ConcordCaches.class);
+
+            assertThat(OutageSource.of(manager).isPresent()).isFalse();
         }
-        var application = new Application("http://127.0.0.1:" + port, 1_000);
+    }
+
+    @Test
+    void the_application_runs_uncached_until_its_server_starts() throws IOException {
+        int port;
+        try (var free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        var application = new Application("http://127.0.0.1:" + port);
+
         application.requireUncached("bin/concord dev --embedded");
 
-        socket.close();
         try (var server = EmbeddedConcord.builder().port(port).start();
                 application) {
             application.requireCachedWith(server);
@@ -94,7 +107,7 @@ class NoClusterIT {
     @Test
     void the_application_runs_uncached_until_it_has_a_valid_token() throws IOException {
         try (var server = EmbeddedConcord.start();
-                var application = new Application(server.endpoint(), 30_000)) {
+                var application = new Application(server.endpoint())) {
             application.requireUncached("CONCORD_TOKEN");
             application.requireCachedWith(server);
         }
@@ -124,7 +137,7 @@ class NoClusterIT {
         private final Cache<Object, Object> pages;
         private final Offers offers;
 
-        Application(String endpoint, int connectMillis) throws IOException {
+        Application(String endpoint) throws IOException {
             var settings = new Properties();
             settings.put("concord.client.preset", "local");
             settings.put("concord.client.endpoints", endpoint);
@@ -132,7 +145,7 @@ class NoClusterIT {
                     "concord.client.token-file",
                     Files.writeString(token, "unknown").toString());
             settings.put("concord.client.timeout-millis", Long.toString(TIMEOUT.toMillis()));
-            settings.put("concord.client.connect-timeout-millis", Integer.toString(connectMillis));
+            settings.put("concord.client.connect-timeout-millis", "30000");
             var manager = provider.getCacheManager(null, null, settings);
             pages = manager.createCache("pages", new MutableConfiguration<>().setStoreByValue(false));
             var hibernate = new Configuration()
