@@ -14,9 +14,11 @@
     <feature>usr:concordMessages-1.0</feature>
   </featureManager>
 
-  <!-- For a node without an identity provider, concord-server sets this to no-logins.xml. Open Liberty then creates no LTPA keys. -->
+  <!-- Without an identity provider and client certificates, concord-server sets this to no-logins.xml. Open Liberty then creates no LTPA keys. -->
   <variable name="logins.file" defaultValue="logins.xml"/>
   <include location="${logins.file}"/>
+  <!-- Open Liberty caches its configuration. It notices a changed variable in an attribute such as this one, but not in an include. -->
+  <library id="concordLogins" description="${logins.file}"/>
 
   <!-- Environment variables override these defaults: CONCORD_HTTP_PORT sets concord.http.port. -->
   <variable name="concord.http.host" defaultValue="127.0.0.1"/>

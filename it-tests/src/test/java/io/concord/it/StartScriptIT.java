@@ -88,7 +88,7 @@ class StartScriptIT {
     }
 
     @Test
-    void a_first_start_creates_no_keys_and_its_warm_up_leaves_no_trace() throws Exception {
+    void the_warm_up_leaves_no_trace_and_client_certificates_need_no_provider() throws Exception {
         settings.put("CONCORD_METRICS_ROLE", "everybody");
         settings.put("CONCORD_AUDIT_EVENTS", "admin,writes,reads");
         settings.put("CONCORD_LIMITS_REQUESTS_PER_SECOND", "1");
@@ -101,9 +101,7 @@ class StartScriptIT {
 
         assertThat(LogFiles.text(console))
                 .contains("\"message\":\"n1 is leader in term 1, leader is n1\"")
-                .doesNotContain("\"INFO\"", "\"ERROR\"", "LTPA", "SSL certificate created");
-        assertThat(directory.resolve("run/concord/resources/security/ltpa.keys"))
-                .doesNotExist();
+                .doesNotContain("\"INFO\"", "\"ERROR\"", "SSL certificate created");
         assertThat(Client.text(plain(null).send("GET", "/metrics", null)))
                 .containsPattern("concord_store_revision\\S* 0")
                 .doesNotContainPattern(
@@ -119,7 +117,7 @@ class StartScriptIT {
     }
 
     @Test
-    void events_are_single_lines_of_plain_text_and_a_provider_can_be_added_later() throws Exception {
+    void events_are_single_lines_and_ltpa_keys_are_created_only_when_a_provider_is_added() throws Exception {
         var key = SigningKey.generate();
         var client = plain(new TokenMinter(key).mint("anna", TokenGroup.ADMIN, Duration.ofHours(1)));
         settings.put("CONCORD_LOG_CONSOLE_FORMAT", "simple");
@@ -132,6 +130,7 @@ class StartScriptIT {
         awaitLine(" A the voters are n1");
         assertThat(LogFiles.text(console)).contains("second forged").doesNotContain("\nforged");
         assertThat(client.get("colour").statusCode()).isEqualTo(401);
+        assertThat(directory.resolve("run/concord/resources/security/ltpa.keys")).doesNotExist();
 
         stop();
         settings.put("MP_JWT_VERIFY_ISSUER", TokenClaims.ISSUER);

@@ -71,7 +71,8 @@ public final class BeforeStart {
                     .createIfMissing(certificate.get());
         }
         var hasProvider = node.access().enabled() && node.access().provider();
-        if (!hasProvider && !files.mayConfigureLogins()) {
+        // Without the login features, Open Liberty does not pass a client's certificate to the application.
+        if (!hasProvider && !node.https().clients().wanted() && !files.mayConfigureLogins()) {
             System.out.println(NO_LOGINS);
         }
     }
