@@ -18,12 +18,22 @@ Asks Kubernetes for the state of an installation with secrets.generate:
 {{- $volumes = true -}}
 {{- end -}}
 {{- end -}}
+{{- $generated := list (include "concord.issuedSecret" .) (printf "%s-authority" $name) -}}
+{{- if not .Values.tokens.secret -}}
+{{- $generated = append $generated (include "concord.tokensSecret" .) -}}
+{{- end -}}
+{{- $left := "" -}}
+{{- range $generated -}}
+{{- if (lookup "v1" "Secret" $namespace .).data -}}
+{{- $left = . -}}
+{{- end -}}
+{{- end -}}
 {{- if lookup "v1" "ConfigMap" $namespace (printf "%s-founding" $name) -}}
 founding
 {{- else if or $volumes .Release.IsUpgrade -}}
 existing
-{{- else if lookup "v1" "Secret" $namespace (include "concord.issuedSecret" .) -}}
-{{- fail (printf "the Secret %s-certificate is left from an earlier cluster, but the volumes of that cluster are gone. Restore its PersistentVolumeClaims (data-%s-0, ...). To found a new, empty cluster instead, run '%s' and install again" $name $name (include "concord.allowFounding" .)) -}}
+{{- else if $left -}}
+{{- fail (printf "the Secret %s is left from an earlier cluster, but the volumes of that cluster are gone. Restore its PersistentVolumeClaims (data-%s-0, ...). To found a new, empty cluster instead, run '%s' and install again" $left $name (include "concord.allowFounding" .)) -}}
 {{- else -}}
 new
 {{- end -}}

@@ -123,6 +123,7 @@ class ChartIT {
         found();
         shell.run(page.block("Uninstall"));
         kubernetes.kubectl("delete", "persistentvolumeclaims", "--all");
+        kubernetes.kubectl("delete", "secret", "concord-certificate");
 
         var advice = refusal(install);
         assertThat(advice).contains("the volumes of that cluster are gone");

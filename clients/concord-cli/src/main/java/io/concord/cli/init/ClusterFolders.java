@@ -72,6 +72,7 @@ record ClusterFolders(Path directory, Clock clock) {
             files.file(KEY, PRIVATE, authority.pair().key());
             files.file(SECRET, PRIVATE, secret);
             files.file(PROFILE, PUBLIC, Templates.profile(cluster));
+            files.file(".gitignore", PUBLIC, "# These folders hold secrets.\n*\n");
             files.commit();
         }
     }

@@ -62,6 +62,7 @@ record NextSteps(Path directory, String concord) {
                     %s --token-file - < admin.token
 
                 Clients on this machine trust client/ca.crt, and connect to %s
+                The volumes have the name of this directory. An earlier cluster of that name continues with its data.
                 """.formatted(
                         ClusterFolders.FOUNDING_TIME.toHours(),
                         path(""),

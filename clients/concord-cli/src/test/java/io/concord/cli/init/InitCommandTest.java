@@ -45,6 +45,7 @@ class InitCommandTest {
         assertThat(certificate("n2/tls.crt").getSubjectAlternativeNames()).contains(List.of(7, "10.0.0.2"));
         assertThat(names("n3")).contains("fd00:0:0:0:0:0:0:3");
         assertAccepts(certificate("client/ca.crt"), certificate("n3/tls.crt"));
+        assertThat(file(".gitignore")).content().endsWith("\n*\n");
         assertThat(file("n1/tokens.secret")).hasSameTextualContentAs(file("n2/tokens.secret"));
         assertThat(file("n2/concord.env"))
                 .content()
