@@ -79,6 +79,6 @@ final class UnbatchedRequests {
         if (answer.refusesToken()) {
             tokens.renew(token);
         }
-        throw environment.exceptions().apply(Failure.unavailable("a request for loans was not served"));
+        throw environment.exceptions().apply(Failure.unavailable("the cluster did not serve the request"));
     }
 }
