@@ -24,11 +24,15 @@ public final class MemberTcp extends TCP {
         message_processing_policy = null;
     }
 
-    /** Closes the connections of all peers that are not members, and forgets only those. */
+    /**
+     * Closes the connections of all peers that are not members, and forgets only those. It skips attempts to connect: they hold the
+     * server's lock, so each silent address of a replaced container would delay the view.
+     */
     @Override
     public void retainAll(Collection<Address> members) {
         srv.forAllConnections((peer, connection) -> {
-            if (!members.contains(peer) && !is_member.test((PhysicalAddress) peer)) {
+            boolean isConnecting = !connection.isConnected() && !connection.isClosed();
+            if (!isConnecting && !members.contains(peer) && !is_member.test((PhysicalAddress) peer)) {
                 srv.removeConnectionIfPresent(peer, connection);
             }
         });

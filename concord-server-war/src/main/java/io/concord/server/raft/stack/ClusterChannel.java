@@ -95,6 +95,7 @@ public final class ClusterChannel {
                     requireAddress(channel.getProtocolStack().getTransport().getBindAddress(), config.address());
                 }
                 secure(channel.getProtocolStack(), config);
+                UniqueIds.install(channel.getProtocolStack());
                 return channel;
             } catch (NodeStartException e) {
                 channel.close();
