@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,19 +26,25 @@ class ComposeIT {
 
     private static Podman podman;
 
-    private final ContainerOperator operator = new ContainerOperator(podman);
-    private final OperatorShell shell = operator.shell;
-    private final Path folders = operator.directory.resolve("concord-cluster");
-    private final ComposeMembers members = new ComposeMembers(
-            podman, "concord-cluster", folders.resolve("client/ca.crt"), folders.resolve("admin.token"));
-
-    ComposeIT() throws IOException {}
+    private ContainerOperator operator;
+    private OperatorShell shell;
+    private Path folders;
+    private ComposeMembers members;
 
     @BeforeAll
     static void build() throws IOException {
         podman = new Podman(Clusters.emptied("compose"));
         podman.buildImage();
         podman.startService();
+    }
+
+    @BeforeEach
+    void createOperator() throws IOException {
+        operator = new ContainerOperator(podman);
+        shell = operator.shell;
+        folders = operator.directory.resolve("concord-cluster");
+        members = new ComposeMembers(
+                podman, "concord-cluster", folders.resolve("client/ca.crt"), folders.resolve("admin.token"));
     }
 
     @AfterEach
@@ -95,6 +102,7 @@ class ComposeIT {
 
             assertThat(podman.inspect(members.container(id), ".Config.Labels.release"))
                     .isEqualTo("next");
+            assertThat(members.logs(id)).doesNotContain("cannot join");
             shops.assertAvailable();
             shops.assertCachesAreCoherent();
         }

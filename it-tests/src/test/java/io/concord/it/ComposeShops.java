@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashSet;
 
 /** Two instances of the Spring sample, as the service that the page on containers shows. */
 record ComposeShops(Podman podman) {
+    private static final String PRICE = "/prices/7";
+
     static ComposeShops start(Podman podman, ContainerOperator operator) throws IOException {
         var context = Files.createDirectory(operator.directory.resolve("shop"));
         Files.copy(
@@ -17,7 +20,7 @@ record ComposeShops(Podman podman) {
                 FROM %s
                 COPY --chown=2000 shop.jar /
                 USER 2000:2000
-                CMD ["java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-jar", "/shop.jar", "--server.address=0.0.0.0"]
+                CMD ["java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-jar", "/shop.jar", "--server.address=0.0.0.0", "--concord.client.timeout-millis=30000"]
                 """.formatted(Podman.BASE_IMAGE));
         podman.run("build", "--pull=never", "-t", "shop", context.toString());
 
@@ -33,28 +36,26 @@ record ComposeShops(Podman podman) {
     /** Checks that each instance has hits, and that an eviction by the other instance ends them. A price names its load. */
     void assertCachesAreCoherent() throws IOException {
         for (int instance = 1; instance <= 2; instance++) {
-            var price = address(instance) + "/prices/7";
-            var other = address(3 - instance);
-            eventually().until(() -> !send("GET", other + "/greeting").isEmpty());
-            var cached = eventually()
-                    .until(
-                            () -> {
-                                var first = send("GET", price);
-                                return first.equals(send("GET", price)) ? first : "";
-                            },
-                            hit -> !hit.isEmpty());
+            var reader = address(instance);
+            var writer = address(3 - instance);
+            awaitHit(writer);
+            var cached = awaitHit(reader);
 
-            send("DELETE", other + "/catalogue");
+            send("DELETE", writer + "/catalogue");
 
-            // An instance that is still connecting again sends its eviction later.
-            eventually().untilAsserted(() -> assertThat(send("GET", price)).isNotEqualTo(cached));
+            assertThat(send("GET", reader + PRICE)).isNotEqualTo(cached);
         }
+    }
+
+    private String awaitHit(String address) {
+        var seen = new HashSet<String>();
+        return eventually().until(() -> send("GET", address + PRICE), answer -> !seen.add(answer));
     }
 
     /** Checks that both instances answer at the first attempt. */
     void assertAvailable() throws IOException {
         for (int instance = 1; instance <= 2; instance++) {
-            assertThat(send("GET", address(instance) + "/prices/7")).contains("load");
+            assertThat(send("GET", address(instance) + PRICE)).contains("load");
         }
     }
 

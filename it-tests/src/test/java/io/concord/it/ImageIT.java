@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,15 +23,19 @@ class ImageIT {
 
     private static Podman podman;
 
-    private final ContainerOperator operator = new ContainerOperator(podman);
-    private final OperatorShell shell = operator.shell;
-
-    ImageIT() throws IOException {}
+    private ContainerOperator operator;
+    private OperatorShell shell;
 
     @BeforeAll
     static void build() throws IOException {
         podman = new Podman(Clusters.emptied("image"));
         podman.buildImage();
+    }
+
+    @BeforeEach
+    void createOperator() throws IOException {
+        operator = new ContainerOperator(podman);
+        shell = operator.shell;
     }
 
     @AfterEach

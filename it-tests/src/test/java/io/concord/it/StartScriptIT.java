@@ -130,7 +130,8 @@ class StartScriptIT {
         awaitLine(" A the voters are n1");
         assertThat(LogFiles.text(console)).contains("second forged").doesNotContain("\nforged");
         assertThat(client.get("colour").statusCode()).isEqualTo(401);
-        assertThat(directory.resolve("run/concord/resources/security/ltpa.keys")).doesNotExist();
+        assertThat(directory.resolve("run/concord/resources/security/ltpa.keys"))
+                .doesNotExist();
 
         stop();
         settings.put("MP_JWT_VERIFY_ISSUER", TokenClaims.ISSUER);

@@ -31,9 +31,8 @@ record StartCheck(List<URI> endpoints, Liveness liveness, Duration connectTimeou
     private CompletableFuture<Answer> ask(URI endpoint) {
         long millis = 3 * connectTimeout.toMillis();
         return liveness.probe(endpoint)
-                .thenCompose(first -> isUnreached(first)
-                        ? liveness.probe(endpoint)
-                        : CompletableFuture.completedFuture(first))
+                .thenCompose(first ->
+                        isUnreached(first) ? liveness.probe(endpoint) : CompletableFuture.completedFuture(first))
                 .completeOnTimeout(
                         new Answer.NotServed("no answer within " + millis + " ms", true),
                         millis,

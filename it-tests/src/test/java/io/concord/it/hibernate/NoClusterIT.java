@@ -1,13 +1,13 @@
 package io.concord.it.hibernate;
 
-import io.concord.jcache.api.ConcordCaches;
-import io.concord.cache.internal.OutageSource;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.concord.cache.internal.OutageSource;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.ConcordCachingProvider;
+import io.concord.jcache.api.ConcordCaches;
 import io.concord.spring.ConcordCacheManager;
 import java.io.IOException;
 import java.net.InetAddress;

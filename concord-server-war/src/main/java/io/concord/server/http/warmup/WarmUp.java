@@ -27,6 +27,8 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /**
+     * Begins the warm-up on a thread of its own.
+     *
      * @param port empty if the node has no port that it can use itself
      * @param canRead returns whether the node has caught up with a leader
      */
