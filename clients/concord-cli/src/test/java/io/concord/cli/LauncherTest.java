@@ -61,6 +61,8 @@ class LauncherTest {
         Files.writeString(settings, "# Comment\n\nKEY=/etc/concord/tls.key\r\nTEXT=$HOME * a=b");
         assertThat(run(Map.of(), launcher(), command).text())
                 .contains("KEY=" + folder + "/tls.key\n", "TEXT=$HOME * a=b", "CONCORD_DATA_DIR=" + folder + "/data");
+        Files.writeString(settings, "\uFEFFJVM_ARGS=\"-Xms1g -Xmx1g\"\nTEXT='a'\n");
+        assertThat(run(Map.of(), launcher(), command).text()).contains("JVM_ARGS=-Xms1g -Xmx1g\n", "TEXT=a\n");
         Files.writeString(settings, "\nconcord.node.id=n1\n");
         assertThat(run(Map.of(), launcher(), command).text()).contains("line 2 of " + settings);
     }
