@@ -32,7 +32,7 @@ class BackupJobTest {
         assertThat(container.items("command"))
                 .extracting(Tree::text)
                 .containsExactly("/opt/concord/bin/concord-nightly-backup", "/concord/backups", "30", "7");
-        assertThat(Project.text(Project.CONTAINERFILE)).contains("/concord/bin/ /opt/concord/bin/\n");
+        assertThat(Project.text(Project.CONTAINERFILE)).contains("--from=archive /bin/ /opt/concord/bin/\n");
         assertThat(Project.text(Project.DEPLOY.resolve("make-archive"))).contains("/bin/concord-nightly-backup\"");
         assertThat(container.text("image"))
                 .isEqualTo(Manifests.container(documents).text("image"));

@@ -11,14 +11,9 @@ import org.junit.jupiter.api.Test;
 /** Tests the sources of the chart's certificates, as far as that needs no API server. */
 class ChartCertificatesTest {
     @Test
-    void a_tool_that_only_renders_cannot_generate_secrets() {
-        assertThatThrownBy(() -> ChartTest.renderedOf(Map.of("secrets.generate", "true")))
-                .hasMessageContainingAll("only renders the chart", "secrets.certManager=true");
-    }
-
-    @Test
     void cert_manager_issues_one_certificate_for_both_ports_of_all_pods() {
-        var documents = withCertManager(Map.of("secrets.extraNames", "{kv.example,192.0.2.7}"));
+        var documents =
+                withCertManager(Map.of("secrets.extraNames[0]", "kv.example", "secrets.extraNames[1]", "192.0.2.7"));
 
         var certificate = Manifests.of(documents, "Certificate").get(1).get("spec");
         assertThat(certificate.items("dnsNames"))
@@ -61,7 +56,7 @@ class ChartCertificatesTest {
                 .hasMessageContaining("tls.secret is 'mine'");
         assertThatThrownBy(() -> withCertManager(Map.of("https.secret", "mine")))
                 .hasMessageContaining("https.useSecret=true");
-        assertThatThrownBy(() -> ChartTest.rendered(Map.of("secrets.extraNames", "{kv.example}")))
+        assertThatThrownBy(() -> ChartTest.rendered(Map.of("secrets.extraNames[0]", "kv.example")))
                 .hasMessageContaining("secrets.extraNames has no effect");
     }
 

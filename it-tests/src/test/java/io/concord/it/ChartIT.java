@@ -161,6 +161,8 @@ class ChartIT {
     void a_tool_that_only_renders_gets_no_secret() throws IOException {
         kubernetes.kubectl("create", "namespace", Kubernetes.NAMESPACE);
 
+        assertThat(refusal(install.replace("helm install", "helm template")))
+                .contains("only renders the chart", "secrets.certManager=true");
         assertThat(refusal(install + " --dry-run=client")).contains("only renders the chart");
         assertThat(shell.run(install + " --dry-run=server")).contains("kind: Secret");
         assertThat(shell.run(secrets.block("Argo CD and other tools that only render")))
