@@ -273,7 +273,13 @@ class LocalJCacheTest {
         Cache<String, Integer> missing = open("timeout-millis=2000");
         Cache<String, Integer> stale = open("timeout-millis=2000", "on-unavailable=stale");
         Cache<String, Integer> failing = open("timeout-millis=2000", "on-unavailable=fail");
-        Stream.of(missing, stale, failing).forEach(cache -> cache.put("tea", 1));
+        // The first request of a JVM can exceed this timeout. Its put then arrives later, as an eviction.
+        await().atMost(LocalInstance.PATIENCE)
+                .ignoreException(UnavailableException.class)
+                .until(() -> {
+                    Stream.of(missing, failing, stale).forEach(cache -> cache.put("tea", 1));
+                    return Stream.of(missing, failing, stale).allMatch(cache -> cache.get("tea") != null);
+                });
 
         var outage = instances.store.makeUnavailable();
         await().until(() -> missing.get("tea") == null);
