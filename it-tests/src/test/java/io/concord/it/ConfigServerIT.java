@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @BesideSharedCluster
 class ConfigServerIT {
     private static final Path PROJECT = Clusters.projectHome().resolve("it-tests/src/config-server");
+    private static final List<String> MODULES =
+            List.of("concord-client", "concord-spring-adapter", "concord-spring-boot-autoconfigure");
     private static final String DIRECTORY = System.getProperty(
             "config-server.directory", PROJECT.resolve("repository").toString());
     private static final String APPLICATIONS = System.getProperty("config-server.applications", "orders,vets-service");
@@ -34,8 +36,7 @@ class ConfigServerIT {
                     .concord(command.toArray(String[]::new));
             assertThat(imported.exitCode()).as(imported.err()).isZero();
 
-            var log = OutsideProject.copy(
-                            PROJECT, List.of("concord-client", "concord-spring-boot-autoconfigure"), directory)
+            var log = OutsideProject.copy(PROJECT, MODULES, directory)
                     .build(
                             "-Dcompared.directory=" + Path.of(DIRECTORY).toUri(),
                             "-Dcompared.applications=" + APPLICATIONS,
