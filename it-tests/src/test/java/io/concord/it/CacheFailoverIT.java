@@ -157,6 +157,8 @@ class CacheFailoverIT {
 
     @Test
     void a_cache_opened_without_servers_fails_in_time_and_works_once_they_are_running() {
+        // The JVM loads the client's classes for its first cache. That time is no wait for a server.
+        open("present", Map.of()).getCacheManager().close();
         ALL.forEach(cluster::kill);
 
         var opening = System.nanoTime();

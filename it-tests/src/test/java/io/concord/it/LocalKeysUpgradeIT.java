@@ -1,6 +1,7 @@
 package io.concord.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.jcache.api.Values;
@@ -8,6 +9,7 @@ import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
 import java.io.IOException;
 import java.io.Serializable;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,8 @@ class LocalKeysUpgradeIT {
         var cache = "local-keys-" + release;
         try (var old = start(host, ServerRelease.clientClassPath(release), cache);
                 var current = start(host, OtherJvm.CLASS_PATH, cache)) {
+            awaitCaching(old);
+            awaitCaching(current);
             for (int key = 0; key < Shop.KEYS.size(); key++) {
                 for (var change : List.of("evict ", "put ")) {
                     assertReaches(old, change + key, current, key);
@@ -41,6 +45,11 @@ class LocalKeysUpgradeIT {
             int isbn = Shop.KEYS.indexOf(new Isbn("9783"));
             assertReaches(old, "evict " + (isbn + 1), current, isbn);
         }
+    }
+
+    /** A read runs uncached if the first connection of its JVM is slow. */
+    private static void awaitCaching(OtherJvm shop) {
+        await().atMost(Duration.ofMinutes(1)).until(() -> shop.execute("load 0"), "true"::equals);
     }
 
     private static void assertReaches(OtherJvm writer, String change, OtherJvm reader, int key) throws IOException {
