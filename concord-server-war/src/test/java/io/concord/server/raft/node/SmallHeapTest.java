@@ -7,7 +7,6 @@ import io.concord.server.raft.TestNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("wide")
 class SmallHeapTest {
     private static final int VALUES = 64;
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern ADVICE = Pattern.compile("the heap of \\d+ MB is too small .* (-Xmx\\d+m)");
 
     enum Place {
@@ -34,7 +32,7 @@ class SmallHeapTest {
 
         var refused = start(directory, collector, "-Xmx64m");
         try {
-            await().atMost(START_TIMEOUT).until(() -> !refused.isAlive());
+            await().atMost(NodeCluster.TIMEOUT).until(() -> !refused.isAlive());
         } finally {
             refused.kill();
         }
@@ -44,7 +42,8 @@ class SmallHeapTest {
         var advised = ADVICE.matcher(log).results().findFirst().orElseThrow().group(1);
         var started = start(directory, collector, advised);
         try {
-            await().atMost(START_TIMEOUT).until(() -> started.ask("get", "last").join(), "written"::equals);
+            await().atMost(NodeCluster.TIMEOUT)
+                    .until(() -> started.ask("get", "last").join(), "written"::equals);
         } finally {
             started.kill();
             started.awaitEnd();
