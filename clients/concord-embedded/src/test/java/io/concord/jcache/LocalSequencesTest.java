@@ -32,6 +32,7 @@ import org.ehcache.jsr107.EhcacheCachingProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -102,6 +103,23 @@ class LocalSequencesTest {
         }
     }
 
+    /** The comparison leaves this call out: unlike the specification, Ehcache counts it as an access if the cache has a loader. */
+    @Test
+    void replacing_a_value_with_an_equal_one_is_not_an_access() {
+        var configuration =
+                new PriceTable().cached(true, false).setExpiryPolicyFactory(AccessedExpiryPolicy.factoryOf(TEN_HOURS));
+        var cache = instances.start().createCache("prices", configuration);
+        cache.putAll(Map.of(1, "same", 2, "other"));
+        instances.store.advance(java.time.Duration.ofHours(6));
+
+        assertThat(cache.replace(1, "same", "same")).isTrue();
+        assertThat(cache.replace(2, "same", "same")).isFalse();
+        instances.store.advance(java.time.Duration.ofHours(6));
+
+        assertThat(cache.containsKey(1)).as("the replaced entry").isFalse();
+        assertThat(cache.containsKey(2)).as("the entry that was only compared").isTrue();
+    }
+
     private static MutableConfiguration<Integer, String> configuration(PriceTable table, int kind) {
         table.rows.putAll(Map.of(0, "0", 1, "1"));
         return table.cached((kind & 1) != 0, (kind & 2) != 0).setExpiryPolicyFactory(() -> POLICIES.get(kind / 4));
@@ -148,7 +166,7 @@ class LocalSequencesTest {
                 new Step("remove if", cache -> cache.remove(key, value)),
                 new Step("getAndRemove", cache -> cache.getAndRemove(key)),
                 new Step("replace", cache -> cache.replace(key, value)),
-                new Step("replace if", cache -> cache.replace(key, other, value)),
+                new Step("replace if", cache -> cache.replace(key, other, other.equals(value) ? "new" : value)),
                 new Step("getAndReplace", cache -> cache.getAndReplace(key, value)),
                 new Step(
                         "iterator",
