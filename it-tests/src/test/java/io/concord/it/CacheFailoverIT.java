@@ -36,7 +36,7 @@ import javax.cache.Caching;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.spi.CachingProvider;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -54,15 +54,15 @@ class CacheFailoverIT {
     /** The client's timeout. It is longer than the failover from a killed leader takes on a busy machine. */
     private static final String TIMEOUT_MILLIS = "30000";
 
-    private static LocalCluster cluster;
+    private LocalCluster cluster;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<WorkerProcess> workers = new ArrayList<>();
     private final List<CachingProvider> providers = new ArrayList<>();
     private final Pace pace = new Pace(Duration.ofMillis(5));
 
-    @BeforeAll
-    static void start(LocalCluster shared) {
+    @BeforeEach
+    void start(LocalCluster shared) {
         cluster = shared;
     }
 
@@ -238,7 +238,7 @@ class CacheFailoverIT {
      * Kills all servers. The entry must not be found once the bound is over. {@code StalenessTest} shows that it is served from
      * memory until then.
      */
-    private static void assertFailsOnceTheBoundIsOverWithoutServers(Cache<String, String> reader) {
+    private void assertFailsOnceTheBoundIsOverWithoutServers(Cache<String, String> reader) {
         assertThat(cached(reader, "still")).contains("stone");
         ALL.forEach(cluster::kill);
         var killed = System.nanoTime();
@@ -282,7 +282,7 @@ class CacheFailoverIT {
                 "concord.client.near-cache-staleness-millis", Long.toString(BOUND.toMillis()));
     }
 
-    private static void killAndRestartTheLeader(Runnable work) {
+    private void killAndRestartTheLeader(Runnable work) {
         var leader = Clusters.leader(cluster, ALL, TIMEOUT);
         cluster.kill(leader);
         work.run();
@@ -313,7 +313,7 @@ class CacheFailoverIT {
         return messages.toString();
     }
 
-    private static URI uri() {
+    private URI uri() {
         return URI.create("concord+http://"
                 + cluster.endpoints().stream()
                         .map(endpoint -> "127.0.0.1:" + endpoint.getPort())
@@ -321,7 +321,7 @@ class CacheFailoverIT {
                 + "/");
     }
 
-    private static String token() {
+    private String token() {
         return cluster.tokens().mint("cache-failover", TokenGroup.WRITER, Duration.ofHours(1));
     }
 }
