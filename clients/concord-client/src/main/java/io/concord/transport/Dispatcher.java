@@ -146,7 +146,7 @@ final class Dispatcher implements AutoCloseable {
         if (queue.isIdle()) {
             return true;
         }
-        if (!workerStarted && endpoints.next(now()).isPresent()) {
+        if (!workerStarted && endpoints.usable(now()).filter(endpoints::hasRoom).isPresent()) {
             workerStarted = true;
             environment.worker().execute(this::sendReady);
         }
@@ -166,12 +166,13 @@ final class Dispatcher implements AutoCloseable {
             if (closed || !queue.hasReady()) {
                 return null;
             }
-            var endpoint = endpoints.next(now());
+            var endpoint = endpoints.usable(now());
             if (endpoint.isEmpty()) {
                 awaitEndpoint();
                 return null;
             }
-            return attempts.begin(queue, endpoint.get());
+            // A full endpoint needs no timer, because its next answer makes room.
+            return endpoints.hasRoom(endpoint.get()) ? attempts.begin(queue, endpoint.get()) : null;
         }
     }
 
@@ -249,15 +250,11 @@ final class Dispatcher implements AutoCloseable {
         return true;
     }
 
-    /**
-     * If all endpoints are paused after failures, continues when the first pause ends. An endpoint with too many requests in
-     * flight needs no timer, because its next answer makes room.
-     */
+    /** Continues when the first pause of an endpoint ends, or at once if one has ended since the caller looked. */
     private void awaitEndpoint() {
-        long rest = endpoints.restNanos(now());
-        if (rest > 0 && !awaitsEndpoint) {
+        if (!awaitsEndpoint) {
             awaitsEndpoint = true;
-            later(rest, () -> {
+            later(Math.max(1, endpoints.restNanos(now())), () -> {
                 awaitsEndpoint = false;
                 return true;
             });

@@ -45,9 +45,9 @@ final class Endpoints {
         }
     }
 
-    /** Returns the endpoint for the next batch. Empty if it has too many in flight, or if all endpoints are paused. */
-    Optional<Endpoint> next(long nowNanos) {
-        return usable(nowNanos).filter(endpoint -> endpoint.inFlight() < inFlightMax);
+    /** Returns whether the endpoint can take another batch. */
+    boolean hasRoom(Endpoint endpoint) {
+        return endpoint.inFlight() < inFlightMax;
     }
 
     /** Returns the endpoint for the next request, whatever it has in flight. Empty if all endpoints are paused. */

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -234,6 +235,32 @@ class DispatcherTest {
         settle();
 
         assertThat(stage).isCompleted();
+    }
+
+    /** Time passes with each reading of the clock, so one of these pauses ends between two readings. */
+    @Test
+    void an_operation_is_sent_whenever_the_pause_of_its_endpoint_ends() {
+        LongSupplier clock = () -> {
+            time.jump(Duration.ofNanos(1));
+            return time.nanoTime();
+        };
+        endpoints = new Endpoints(List.of(H1), 4, 0, 0);
+        dispatcher = new Dispatcher(
+                settings(10_000),
+                endpoints,
+                new FakeTokens("t1"),
+                exchange,
+                new TransportEnvironment(clock, time, () -> 0.5, worker::add, Runnable::run, Exceptions::of));
+
+        for (int leftNanos = 0; leftNanos < 20; leftNanos++) {
+            dispatcher.failover().note(endpoints.current(), NO_LEADER);
+            time.jump(Duration.ofNanos(endpoints.restNanos(time.nanoTime()) - leftNanos));
+
+            var write = put("a", "v");
+            pass(Duration.ofMillis(1));
+
+            assertThat(write).as("%d ns before the end of the pause", leftNanos).isCompleted();
+        }
     }
 
     /** Lets one request answer several callers. */
