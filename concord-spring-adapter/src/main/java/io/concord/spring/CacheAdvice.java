@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,21 +22,24 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Takes the place of Spring's cache interceptor in the application's proxies, and runs it within a {@link MethodCall}. */
 final class CacheAdvice implements MethodInterceptor {
-    private static final int SYNCHRONOUS_MAX = 1_024;
+    private static final int KNOWN_MAX = 1_024;
 
     private final SingletonSupplier<CachedMethod.Source> methods;
     private final CallerContext context;
 
-    /** The methods that are known to be synchronous, by their identity hash. A lost or replaced element only repeats the test. */
-    private final @Nullable Method[] synchronous = new Method[SYNCHRONOUS_MAX];
+    /** By the identity hashes of the method and the class. A lost or replaced element only repeats the lookup. */
+    private final @Nullable Known[] known = new Known[KNOWN_MAX];
 
     // Copies from the supplier, which a hit reaches sooner.
     private volatile CachedMethod.@Nullable Source knownSource;
     private volatile @Nullable MethodInterceptor knownInterceptor;
 
+    /** The little that a hit must know about its method. */
+    private record Known(Method method, @Nullable Class<?> target, boolean isAsynchronous, boolean onlyLoads) {}
+
     private CacheAdvice(Supplier<Object> spring, @Nullable BeanFactory beans) {
         this.methods = SingletonSupplier.of(
-                () -> new CachedMethod.Source((AbstractCacheInvoker) spring.get(), beans, new ConcurrentHashMap<>()));
+                () -> new CachedMethod.Source((AbstractCacheInvoker) spring.get(), beans, new ConcurrentHashMap<>(), new AtomicReference<>()));
         this.context = new CallerContext(beans);
     }
 
@@ -49,9 +53,10 @@ final class CacheAdvice implements MethodInterceptor {
             knownSource = source;
             knownInterceptor = interceptor;
         }
-        var call = callOf(invocation, source);
+        var method = lookUp(invocation, source);
+var call = method.isAsynchronous() ? asynchronousCall(invocation, source) : new MethodCall(invocation, source);
         try {
-            return call.intercept(interceptor);
+            return call.intercept(method.onlyLoads() ? interceptor : call.changing(interceptor));
         } catch (Exception e) {
             var check = call.check();
             var hit = check == null ? null : check.failed(call.name(), e);
@@ -66,11 +71,8 @@ final class CacheAdvice implements MethodInterceptor {
         }
     }
 
-    private MethodCall callOf(MethodInvocation invocation, CachedMethod.Source source) {
-        if (isSynchronous(invocation.getMethod(), source)) {
-            return new MethodCall(invocation, source);
-        }
-        if (!CachedMethod.HAS_REACTOR) {
+    private MethodCall asynchronousCall(MethodInvocation invocation, CachedMethod.Source source) {
+if (!CachedMethod.HAS_REACTOR) {
             return new AsynchronousCall(invocation, source, context);
         }
         return KotlinDetector.isSuspendingFunction(invocation.getMethod())
@@ -80,15 +82,18 @@ final class CacheAdvice implements MethodInterceptor {
 
     // Justification: a proxy passes the same object in each call, and equals would cost more than the test.
     @SuppressWarnings("ReferenceEquality")
-    private boolean isSynchronous(Method method, CachedMethod.Source source) {
-        int index = System.identityHashCode(method) & (SYNCHRONOUS_MAX - 1);
-        if (synchronous[index] != method) {
-            if (source.isAsynchronous(method)) {
-                return false;
-            }
-            synchronous[index] = method;
+    private Known lookUp(MethodInvocation invocation, CachedMethod.Source source) {
+        var method = invocation.getMethod();
+        var target = invocation.getThis();
+        var type = target == null ? null : target.getClass();
+        int index = (System.identityHashCode(method) ^ System.identityHashCode(type)) & (KNOWN_MAX - 1);
+        var found = known[index];
+        if (found == null || found.method() != method || found.target() != type) {
+            var cached = source.of(method, target);
+            found = new Known(method, type, cached.isAsynchronous, cached.onlyLoads);
+            known[index] = found;
         }
-        return true;
+        return found;
     }
 
     /** Surrounds the cache interceptors of a context whose beans exist already. */

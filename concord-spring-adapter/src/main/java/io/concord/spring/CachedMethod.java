@@ -1,5 +1,7 @@
 package io.concord.spring;
 
+import org.aopalliance.intercept.MethodInterceptor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
@@ -50,7 +52,7 @@ final class CachedMethod {
     @interface Undecorated {}
 
     /** The methods of one of Spring's cache interceptors. */
-    record Source(AbstractCacheInvoker aspect, @Nullable BeanFactory beans, Map<MethodClassKey, CachedMethod> known) {
+    record Source(AbstractCacheInvoker aspect, @Nullable BeanFactory beans, Map<MethodClassKey, CachedMethod> known, AtomicReference<@Nullable ChangeInterceptor> changes) {
         CachedMethod of(Method method, @Nullable Object target) {
             var type = target == null ? method.getDeclaringClass() : AopProxyUtils.ultimateTargetClass(target);
             var found = known.get(new MethodClassKey(method, type));
@@ -92,7 +94,8 @@ final class CachedMethod {
     final Method specific;
 
     private final Source source;
-    private volatile @Nullable List<EvictionPlan> changes;
+    private volatile @Nullable ChangeInterceptor changeInterceptor;
+private volatile @Nullable Boolean mayHaveDecorator;
 
     private CachedMethod(Source source, Method method, Class<?> target) {
         var all = source.aspect() instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
@@ -131,20 +134,34 @@ final class CachedMethod {
                 .anyMatch(load -> mention.matcher(load.getKey()).find());
     }
 
-    /** Returns the evictions and puts that follow the body. */
-    List<EvictionPlan> changesAfterBody() {
-        var known = changes;
-        if (known == null) {
-            known = source.aspect() instanceof CacheAspectSupport spring
-                    ? EvictionPlan.of(operations, spring, mayHaveDecorator())
-                    : List.of(EvictionPlan.UNKNOWN);
-            changes = known;
+    /** Needs Reactor. */
+    static boolean isPublisher(Object result) {
+        return ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass()) != null;
+    }
+
+    MethodInterceptor interceptor() {
+        return (MethodInterceptor) source.aspect();
+    }
+
+    /** Returns null for the annotations of JSR-107, and during the application's start. */
+    @Nullable ChangeInterceptor changeInterceptor() {
+        if (changeInterceptor == null && source.aspect() instanceof CacheAspectSupport spring) {
+            changeInterceptor = source.changes().updateAndGet(known -> known != null ? known : ChangeInterceptor.like(spring, source.beans()));
         }
-        return known;
+        return changeInterceptor;
     }
 
     /** Returns whether the application may have code between Spring and the caches. Such code may handle their failures. */
     boolean mayHaveDecorator() {
+        var known = mayHaveDecorator;
+        if (known == null) {
+            known = findDecorator();
+            mayHaveDecorator = known;
+        }
+        return known;
+    }
+
+    private boolean findDecorator() {
         var beans = source.beans();
         return source.aspect() instanceof CacheAspectSupport spring
                 && operations.stream().anyMatch(each -> {

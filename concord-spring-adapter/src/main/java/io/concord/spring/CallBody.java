@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.util.function.Consumer;
 import io.concord.jcache.api.DataAge;
 import io.concord.jcache.api.Outage;
 import java.util.OptionalLong;
@@ -10,6 +11,14 @@ import org.springframework.util.ObjectUtils;
 /** The run of a method's body in one call, and the way of its result into the caches. */
 final class CallBody {
     final CallSnapshots snapshots;
+
+    /** Null for a method that only loads. */
+    @Nullable MethodChanges changes;
+
+    /** See {@link MethodChanges.Call#redirect}. */
+    @Nullable Consumer<MethodChanges.Change> receiver;
+
+    boolean hasBegun;
 
     private OptionalLong beganNanos = OptionalLong.empty();
     private boolean hasReturned;

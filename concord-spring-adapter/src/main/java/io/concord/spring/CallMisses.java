@@ -37,14 +37,14 @@ final class CallMisses {
     }
 
     /** Runs the body, and records its tables if a cache follows them. */
-    @Nullable Object load(MethodInvocation body) throws Throwable {
+    @Nullable Object load(LoadingThreads.Step<Object, Throwable> body) throws Throwable {
         for (var miss : open) {
             var follower = miss.cache().follower;
             if (follower != null) {
-                return FollowedLoads.record(follower, method.isAsynchronous, body::proceed, ended -> basis = ended);
+                return FollowedLoads.record(follower, method.isAsynchronous, body::run, ended -> basis = ended);
             }
         }
-        return body.proceed();
+        return body.run();
     }
 
     /** A load ends with the body, or for an asynchronous method with its first put. */

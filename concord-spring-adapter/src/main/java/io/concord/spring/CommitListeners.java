@@ -1,28 +1,35 @@
 package io.concord.spring;
 
+import java.util.List;
+import java.util.ArrayList;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the running calls of a thread that a transaction within their bodies is about to commit. */
+/** Tells the running calls of a thread that a transaction within their bodies has begun, or is about to commit. */
 final class CommitListeners {
     /** The transaction holds its locks meanwhile. After this time, it commits without the announcement. */
     private static final long WAIT_MILLIS_MAX = 1_000;
 
     private static final ThreadLocal<@Nullable CommitListeners> INNERMOST = new ThreadLocal<>();
 
-    private final Consumer<@Nullable String> beforeCommit;
-    private final @Nullable CommitListeners outer = INNERMOST.get();
+    interface Listener {
+        void begun();
 
-    private CommitListeners(Consumer<@Nullable String> beforeCommit) {
-        this.beforeCommit = beforeCommit;
+        /** Plans changes. Returns the wait for their announcement, so that they can share that of the transaction. */
+        Runnable beforeCommit();
     }
 
-    /** @param beforeCommit gets the name of each transaction that is about to commit within the body */
-    static @Nullable Object during(Consumer<@Nullable String> beforeCommit, LoadingThreads.Step<Object, Throwable> body)
-            throws Throwable {
-        var listeners = new CommitListeners(beforeCommit);
+    private final Listener listener;
+    private final @Nullable CommitListeners outer = INNERMOST.get();
+
+    private CommitListeners(Listener listener) {
+        this.listener = listener;
+    }
+
+    static @Nullable Object during(Listener listener, LoadingThreads.Step<Object, Throwable> body) throws Throwable {
+        var listeners = new CommitListeners(listener);
         INNERMOST.set(listeners);
         try {
             return body.run();
@@ -31,10 +38,20 @@ final class CommitListeners {
         }
     }
 
-    static void beforeCommit(@Nullable String transaction) {
-        for (var each = INNERMOST.get(); each != null; each = each.outer) {
-            each.beforeCommit.accept(transaction);
+    static void begun() {
+        var innermost = INNERMOST.get();
+        if (innermost != null) {
+            innermost.listener.begun();
         }
+    }
+
+    /** Returns the waits of the listeners. */
+    static List<Runnable> beforeCommit() {
+        var waits = new ArrayList<Runnable>();
+        for (var each = INNERMOST.get(); each != null; each = each.outer) {
+            waits.add(each.listener.beforeCommit());
+        }
+        return waits;
     }
 
     static void await(CompletionStage<?> announcement) {

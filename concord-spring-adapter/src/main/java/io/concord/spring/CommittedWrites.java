@@ -28,7 +28,9 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     }
 
     private static boolean delays() {
-        return DatabaseWork.transaction() != null && Transactions.isManagedBySpring();
+        var transaction = DatabaseWork.transaction();
+        var call = MethodCall.current();
+        return transaction != null && !transaction.isEnding() && Transactions.isManagedBySpring() && (call == null || call.run().receiver == null);
     }
 
     @Override

@@ -261,7 +261,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
         try {
             return given.observations.waitForTag().get(() -> {
                 awaitAll(opened, CachedResults::beforeTagEviction);
-                return getCacheManager().unwrap(ConcordCaches.class).evictTag(tag);
+                return Stages.join(getCacheManager().unwrap(ConcordCaches.class).evictTagAsync(tag));
             });
         } catch (ConcordCacheException e) {
             if (Outage.isTemporary(e)) {
@@ -310,7 +310,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             Map<String, ConcordSpringCache> opened, Function<CachedResults, CompletionStage<?>> operation) {
         var begun = opened.values().stream()
                 .map(cache -> operation.apply(cache.methods.results).toCompletableFuture());
-        Stages.await(CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new)));
+        Stages.join(CompletableFuture.allOf(begun.toArray(CompletableFuture<?>[]::new)));
     }
 
     /** Waits for the writes under way, and sends the remembered evictions. Logs a failure. */

@@ -305,7 +305,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         writes.directMisses().forget(key);
         var stored = storable(key, value);
         var put = methods.awaited(forDirectPut().put(key, stored, tags), false);
-        methods.observedWait().run(() -> Stages.await(put));
+        methods.observedWait().run(() -> Stages.join(put));
     }
 
     private CachedResults forDirectPut() {
@@ -317,7 +317,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         writes.directMisses().forget(key);
-        return toValueWrapper(Stages.await(forDirectPut().putIfAbsent(key, toStoreValue(value))));
+        return toValueWrapper(Stages.join(forDirectPut().putIfAbsent(key, toStoreValue(value))));
     }
 
     @Override

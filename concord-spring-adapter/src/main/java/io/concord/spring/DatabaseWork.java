@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.DatabaseSession;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.DataAge;
@@ -82,11 +83,18 @@ final class DatabaseWork {
             return OptionalLong.empty();
         }
         var start = Transactions.start();
-        var oldest = HAS_JPA ? EntityManagers.oldest(start) : start;
+        var session = HAS_JPA ? EntityManagers.oldest() : null;
+var oldest = session == null ? start : DataAge.older(session.nanos, start);
         if (oldest.isEmpty()) {
             DataAge.noteEnd();
         }
         return oldest;
+    }
+
+    /** Returns null if the thread has no entity manager. */
+    static @Nullable DatabaseSession session() {
+        var oldest = HAS_JPA ? EntityManagers.oldest() : null;
+        return oldest == null ? null : new DatabaseSession(oldest.attributes(), Transactions.start());
     }
 
     /** Settles the age of the thread's open work, so that new work is known to begin after now. */

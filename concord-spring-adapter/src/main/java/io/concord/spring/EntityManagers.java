@@ -1,5 +1,8 @@
 package io.concord.spring;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.io.Serializable;
 import io.concord.jcache.api.DataAge;
 import jakarta.persistence.EntityManager;
 import java.util.OptionalLong;
@@ -19,6 +22,25 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 record EntityManagers(@Nullable Consumer<EntityManager> given) implements Consumer<EntityManager> {
     private static final String OPENED = "io.concord.opened";
 
+    /** The value of that property. Hibernate accepts only serializable ones. */
+    static final class Opened implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        final long nanos;
+        private transient @Nullable Map<Object, Object> attributes;
+
+        private Opened(long nanos) {
+            this.nanos = nanos;
+        }
+
+        Map<Object, Object> attributes() {
+            if (attributes == null) {
+                attributes = new ConcurrentHashMap<>();
+            }
+            return attributes;
+        }
+    }
+
     /** Returns whether the bean is a factory of entity managers. */
     @SuppressWarnings("unchecked")
     static boolean watch(Object bean) {
@@ -34,19 +56,20 @@ record EntityManagers(@Nullable Consumer<EntityManager> given) implements Consum
 
     @Override
     public void accept(EntityManager opened) {
-        opened.setProperty(OPENED, System.nanoTime());
+        opened.setProperty(OPENED, new Opened(System.nanoTime()));
         if (given != null) {
             given.accept(opened);
         }
     }
 
-    /** Returns the earlier of a time and the opening of the entity managers that Spring has bound to this thread. */
-    static OptionalLong oldest(OptionalLong other) {
-        var oldest = other;
+    /** Returns the oldest of the entity managers that Spring has bound to this thread; null if there is none. */
+    static @Nullable Opened oldest() {
+        Opened oldest = null;
         for (var resource : TransactionSynchronizationManager.getResourceMap().values()) {
             if (resource instanceof EntityManagerHolder holder) {
                 try {
-                    oldest = DataAge.older(openedNanos(holder.getEntityManager()), oldest);
+                    var opened = opened(holder.getEntityManager());
+oldest = oldest == null || opened.nanos - oldest.nanos < 0 ? opened : oldest;
                 } catch (IllegalStateException closedOrStateless) {
                     // It has no entities.
                 }
@@ -55,11 +78,11 @@ record EntityManagers(@Nullable Consumer<EntityManager> given) implements Consum
         return oldest;
     }
 
-    private static long openedNanos(EntityManager manager) {
-        if (manager.getProperties().get(OPENED) instanceof Long nanos) {
-            return nanos;
+    private static Opened opened(EntityManager manager) {
+        if (manager.getProperties().get(OPENED) instanceof Opened known) {
+return known;
         }
-        long estimated = DataAge.ofUnseenStart();
+        var estimated = new Opened(DataAge.ofUnseenStart());
         manager.setProperty(OPENED, estimated);
         return estimated;
     }

@@ -23,6 +23,7 @@ final class EvictionWaits {
     private final List<Runnable> waits = new ArrayList<>();
     private ObservedWait observed = ObservedWait.NONE;
     private boolean mayThrow;
+private boolean isLeftToAdvice;
 
     /** Null until the database commits or rolls back, and for a manager that does not report that. */
     private @Nullable Ending ending;
@@ -32,12 +33,12 @@ final class EvictionWaits {
             ConfigurableTransactionManager manager,
             DefaultTransactionStatus status,
             @Nullable List<?> ofRollback) {
-        boolean mayPostpone() {
+        boolean mayPostpone(boolean isLeftToAdvice) {
             var synchronizations = TransactionSynchronizationManager.isSynchronizationActive()
                     ? TransactionSynchronizationManager.getSynchronizations()
                     : ofRollback;
             return synchronizations != null
-                    && ConnectionRelease.supports(manager, status)
+                    && (isLeftToAdvice || ConnectionRelease.supports(manager, status))
                     && !ApplicationCallbacks.anyIn(synchronizations)
                     && !ApplicationCallbacks.anyIn(manager.getTransactionExecutionListeners());
         }
@@ -57,13 +58,23 @@ final class EvictionWaits {
 
     /** Decides anew each time, because a flush during the commit can register callbacks. */
     void runUnlessPostponed() {
-        if (!waits.isEmpty() && (ending == null || !ending.mayPostpone())) {
+        if (!waits.isEmpty() && (ending == null || !ending.mayPostpone(isLeftToAdvice))) {
             run();
         }
     }
 
+    boolean hasApplicationListeners() {
+        return ending != null && ApplicationCallbacks.anyIn(ending.manager().getTransactionExecutionListeners());
+    }
+
+    /** Advice around the transaction needs no {@link ConnectionRelease}. It must call {@link #runPostponed}. */
+    EvictionWaits leaveToAdvice() {
+        isLeftToAdvice = true;
+        return this;
+    }
+
     void afterCompletion() {
-        if (!waits.isEmpty()) {
+        if (!waits.isEmpty() && !isLeftToAdvice) {
             POSTPONED.set(this);
         }
     }
@@ -78,7 +89,7 @@ final class EvictionWaits {
         }
     }
 
-    private void runPostponed() {
+    void runPostponed() {
         try {
             run();
         } catch (RuntimeException e) {

@@ -1,5 +1,7 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.CacheTransaction;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
 /** One cache of the client with its settings. They decide which failures a caller sees, and whether it waits for a write. */
-final class MethodCache extends OutagePolicy implements ObservedWait.Source {
+final class MethodCache extends OutagePolicy implements ObservedWait.Source, DatabaseSession.Source {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
     final SkippedOperations unsupportedKeys;
     final SkippedOperations unstoredResults;
@@ -50,7 +52,8 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source {
     private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
 
     private final List<MethodCache> alone = List.of(this);
-    private final TagResolver resolver;
+    private final CachedResults stored;
+private final TagResolver resolver;
     private final ObservedWait.Registry observations;
     private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
@@ -73,9 +76,9 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source {
         this.unsupportedKeys = new SkippedOperations("cache '" + name + "': a call is not cached", System::nanoTime);
         this.unstoredResults = new SkippedOperations("cache '" + name + "': a result is not cached", System::nanoTime);
         settings.staleMaxAge().ifPresent(entries::staleMaxAgeByDefault);
-        var stored = entries.results(this);
+        this.stored = entries.results(this);
         this.verifier = settings.verify() > 0 ? stored.verifier() : null;
-        this.results = follower == null ? stored : followed(stored, follower);
+        this.results = follower == null ? stored : followed(follower);
         this.putAfterMissIsLoad = results instanceof LocalHits.Source source && source.putAfterMissIsLoad();
         if (weigher != null
                 && (stored.localState().isEmpty()
@@ -84,7 +87,7 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source {
         }
     }
 
-    private CachedResults followed(CachedResults stored, DatabaseFollower own) {
+    private CachedResults followed( DatabaseFollower own) {
         var state = stored.localState()
                 .orElseThrow(
                         () -> new IllegalStateException(
@@ -139,12 +142,37 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source {
     void expectChange(CacheTransaction transaction, @Nullable Object key, boolean isCertain) {
         try {
             if (settings.awaitWrites() && results.isLocal()) {
-                results.in(new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false))
+                within(transaction)
                         .expectChange(key, isCertain);
             }
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "a change was not announced; the change itself will report the reason", e);
         }
+    }
+
+    private CachedResults within(CacheTransaction transaction) {
+        return stored.in(new CallContext.Fixed(transaction, OptionalLong.empty(), null, false, false));
+    }
+
+    /** See {@link CommitSteps#evictAtEnd}. */
+    void evictAtEnd(CacheTransaction transaction, @Nullable Object key) {
+        if (within(transaction) instanceof CommitSteps steps) {
+            steps.evictAtEnd(key);
+        }
+    }
+
+    /** See {@link CommitSteps#whenReachable}. */
+    CompletionStage<?> whenReachable() {
+        return stored instanceof CommitSteps steps ? steps.whenReachable() : stored.whenReady();
+    }
+
+    boolean failsChangesInOutage() {
+        return settings.awaitWrites() && !worksWithoutCluster();
+    }
+
+    @Override
+    public @Nullable DatabaseSession session() {
+        return DatabaseWork.session();
     }
 
     /** Waits for a recent stamp, so that a put does not take an old change for a race. */

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.DatabaseSession;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
 import java.lang.reflect.AccessibleObject;
@@ -22,10 +23,10 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
  * One call of a method with cache annotations. It is current on a thread while Spring's cache interceptor works for it there, and
  * not while the method's body runs. This lets a cache tell the put of a load from a {@code @CachePut}.
  *
- * <p>A hit needs only this object. {@link CallMisses}, {@link CallBody}, {@link PlannedEvictions} and {@link HitCheck} are created by the
+ * <p>A hit needs only this object. {@link CallMisses}, {@link CallBody}, {@link MethodChanges} and {@link HitCheck} are created by the
  * calls that have their jobs. The steps of a call follow each other, even if they change threads.
  */
-class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call {
+class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Source, FollowedResults.Call {
     /** An array of one saves a hit two lookups. Its type is the JDK's, so that a pooled thread keeps no class of the application. */
     private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
 
@@ -97,6 +98,41 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         }
     }
 
+    /** Returns the interceptor for a method that puts or evicts. */
+    final MethodInterceptor changing(MethodInterceptor spring) {
+        return DatabaseWork.HAS_TRANSACTIONS ? call -> methodChanges().intercept(spring) : spring;
+    }
+
+    private MethodChanges methodChanges() {
+        var body = run();
+        if (body.changes == null) {
+            body.changes = new MethodChanges(this, method());
+        }
+        return body.changes;
+    }
+
+    @Override
+    public final List<MethodCache> caches() {
+        return Objects.requireNonNullElse(caches, List.of());
+    }
+
+    @Override
+    public final void redirect(@Nullable Consumer<MethodChanges.Change> receiver, Runnable step) {
+        run().receiver = receiver;
+        try {
+            within(this, step);
+        } finally {
+            run().receiver = null;
+        }
+    }
+
+    /** Notes an eviction that may precede the body, so that the method's transaction repeats it. */
+    final void evicting(MethodChanges.Change eviction) {
+        if (!run().hasBegun) {
+            methodChanges().early.add(eviction);
+        }
+    }
+
     /** Runs Spring's interceptor. */
     @Nullable Object intercept(MethodInterceptor interceptor) throws Throwable {
         var current = CURRENT.get();
@@ -159,23 +195,28 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
             run().beginChange();
         }
         hasKnownSource = true;
-        LoadingThreads.Step<Object, Throwable> plain =
-                missed == null ? invocation::proceed : () -> missed.load(invocation);
+        run().hasBegun = true;
+        LoadingThreads.Step<Object, Throwable> rest = hasChanges() ? this::proceedWithChanges : invocation::proceed;
+        LoadingThreads.Step<Object, Throwable> plain = missed == null ? rest : () -> missed.load(rest);
         LoadingThreads.Step<Object, Throwable> body = storesResult() ? () -> LoadingThreads.during(plain) : plain;
         var before = enter(null);
         try {
-            return changesAfterBody()
-                    ? new PlannedEvictions(
-                                    this, method(), Objects.requireNonNullElse(caches, List.of()), this::ownChanges)
-                            .during(body)
-                    : body.run();
+            return body.run();
         } finally {
             enter(before);
         }
     }
 
+    private @Nullable Object proceedWithChanges() throws Throwable {
+        if (misses != null && method().hasCachePut) {
+            // Only Spring's order of the puts tells the load from the change.
+            methodChanges().forbidMaking();
+        }
+        return new MethodTransaction(methodChanges()).proceed(invocation);
+    }
+
     /** The annotations of JSR-107 are not among the operations. Those that load have missed by now. */
-    private boolean changesAfterBody() {
+    private boolean hasChanges() {
         return DatabaseWork.HAS_TRANSACTIONS
                 && (!method().onlyLoads || (misses == null && !(source.aspect() instanceof CacheAspectSupport)));
     }
@@ -202,8 +243,13 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
         return transaction != null ? transaction : changes;
     }
 
-    /** Returns the call's own changes, which it sends at its end. */
-    final CacheTransaction ownChanges() {
+    @Override
+    public final @Nullable DatabaseSession session() {
+        return isOnCallersThread() ? DatabaseWork.session() : null;
+    }
+
+    @Override
+    public final CacheTransaction ownChanges() {
         var own = changes;
         if (own == null) {
             own = CacheTransaction.collecting(null);
@@ -229,7 +275,7 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
             ObservedWait.ofSettling(own).run(() -> {
                 var repeated = own.settle();
                 if (!run().isReplaying()) {
-                    Stages.await(repeated);
+                    Stages.join(repeated);
                 }
             });
             DatabaseWork.noteStep();
@@ -242,7 +288,7 @@ class MethodCall implements MethodInvocation, CallContext, FollowedResults.Call 
             ObservedWait observed,
             Executor executor,
             Consumer<RuntimeException> failed) {
-        return !run().isReplaying() && observed.get(() -> Stages.await(write));
+        return !run().isReplaying() && observed.get(() -> Stages.join(write));
     }
 
     final void beforePuts(@Nullable Object value) {

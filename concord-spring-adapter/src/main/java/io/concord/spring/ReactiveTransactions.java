@@ -1,5 +1,12 @@
 package io.concord.spring;
 
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Collections;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.springframework.core.Ordered;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import java.util.Queue;
@@ -15,12 +22,21 @@ import reactor.core.scheduler.Schedulers;
  * Sends the changes of all calls again when their reactive transaction ends. They also act at once: Spring reads a cache before a
  * subscription shows its transaction. Loaded only if spring-tx and Reactor are present.
  */
-final class ReactiveTransactions implements TransactionSynchronization {
-    private final Queue<CacheTransaction> calls = new ConcurrentLinkedQueue<>();
+final class ReactiveTransactions implements TransactionSynchronization, Ordered {
+    /** The call whose method has begun the transaction. */
+    interface Owner {
+        /** An error rolls the transaction back. */
+        Mono<?> beforeCommit(CacheTransaction transaction);
+
+        void afterCommit();
+    }
+
+    private final Set<CacheTransaction> calls = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private final CacheTransaction all = new CacheTransaction();
     private final long beganNanos;
     private final boolean isReadOnly;
+private volatile @Nullable Owner owner;
 
     private ReactiveTransactions(long beganNanos, boolean isReadOnly) {
         this.isReadOnly = isReadOnly;
@@ -29,11 +45,32 @@ final class ReactiveTransactions implements TransactionSynchronization {
 
     /** If the subscriber has a transaction, tells the call its start, and takes the call's changes. */
     static Mono<?> join(LongFunction<CacheTransaction> call) {
+        return current().map(ReactiveTransactions::of).doOnNext(joined -> joined.add(call.apply(joined.beganNanos)));
+    }
+
+    /** Makes a call the owner of the subscriber's transaction, unless that transaction is its caller's or only reads. */
+    static Mono<?> own(CacheTransaction call, Owner owner) {
+        return current()
+                .filter(manager -> manager.isActualTransactionActive() && !manager.isCurrentTransactionReadOnly())
+                .map(ReactiveTransactions::of)
+                .doOnNext(joined -> {
+                    if (joined.calls.add(call) && joined.owner == null) {
+                        joined.owner = owner;
+                    }
+                });
+    }
+
+    private static Mono<TransactionSynchronizationManager> current() {
         return TransactionSynchronizationManager.forCurrentTransaction()
                 .onErrorComplete(NoTransactionException.class)
-                .filter(TransactionSynchronizationManager::isSynchronizationActive)
-                .map(ReactiveTransactions::of)
-                .doOnNext(joined -> joined.add(call.apply(joined.beganNanos)));
+                .filter(TransactionSynchronizationManager::isSynchronizationActive);
+    }
+
+    /** Ends with a stage of the client. The application's code continues afterwards, and must not hold up a thread of the client. */
+    static Mono<Void> after(CompletionStage<?> stage) {
+        var future = stage.toCompletableFuture();
+        var ended = Mono.fromFuture(future, true).then();
+        return future.isDone() ? ended : ended.publishOn(Schedulers.boundedElastic());
     }
 
     private void add(CacheTransaction call) {
@@ -57,27 +94,45 @@ final class ReactiveTransactions implements TransactionSynchronization {
         return first;
     }
 
+    /** Runs before the application's callbacks, which may read the caches. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
     @Override
     public Mono<Void> beforeCommit(boolean readOnly) {
-        calls.forEach(call -> call.copyTo(all));
-        all.beforeCommit();
-        var announced = all.announce().toCompletableFuture();
-        return announced.isDone()
-                ? Mono.empty()
-                : Mono.fromFuture(announced, true).then().publishOn(Schedulers.boundedElastic());
+        var known = owner;
+        return (known == null ? Mono.empty() : known.beforeCommit(all)).then(Mono.defer(() -> {
+            collect();
+            all.beforeCommit();
+            return after(all.announce());
+        }));
+    }
+
+    private void collect() {
+        List.copyOf(calls).forEach(call -> call.copyTo(all));
+    }
+
+    @Override
+    public Mono<Void> afterCommit() {
+        return Mono.defer(() -> {
+            var known = owner;
+            if (known != null) {
+                known.afterCommit();
+            }
+            return end(Outcome.COMMITTED);
+        });
     }
 
     @Override
     public Mono<Void> afterCompletion(int status) {
-        calls.forEach(call -> call.copyTo(all));
-        if (all.size() == 0) {
-            return Mono.empty();
-        }
-        var outcome = status == STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN;
-        return Mono.defer(() -> Mono.fromFuture(
-                        ObservedWait.of(all).until(all.end(outcome, part -> {})).toCompletableFuture(), true))
-                .then()
-                // The application's code continues here, and must not hold up a thread of the client.
-                .publishOn(Schedulers.boundedElastic());
+        return Mono.defer(() -> end(status == STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN));
+    }
+
+    private Mono<Void> end(Outcome outcome) {
+        collect();
+        calls.clear();
+        return all.size() == 0 ? Mono.empty() : after(ObservedWait.of(all).until(all.end(outcome, part -> {})));
     }
 }

@@ -10,25 +10,7 @@ import java.util.concurrent.ExecutionException;
 final class Stages {
     private Stages() {}
 
-    /**
-     * Waits for the result. The deadline of the client's operation limits the wait.
-     *
-     * @throws IndeterminateException if the thread is interrupted; its interrupt flag stays set
-     */
-    static <T> T await(CompletionStage<T> stage) {
-        try {
-            return stage.toCompletableFuture().get();
-        } catch (ExecutionException e) {
-            throw unchecked(Failures.cause(e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IndeterminateException(
-                    "the thread was interrupted while it waited for a cache; the operation may or may not have taken effect",
-                    e);
-        }
-    }
-
-    /** Waits in spite of an interrupt, which must not make a committed change look failed. */
+    /** Waits in spite of an interrupt, which must not make a change look failed. The client's timeout limits the wait. */
     static <T> T join(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();

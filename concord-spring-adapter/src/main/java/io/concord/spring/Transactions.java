@@ -1,5 +1,10 @@
 package io.concord.spring;
 
+import org.springframework.transaction.NoTransactionException;
+import java.util.function.Consumer;
+import java.util.concurrent.CompletionStage;
+import java.util.Set;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
@@ -34,7 +39,7 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     private static final ThreadLocal<Long> SWITCHED = new ThreadLocal<>();
 
     private final long beganNanos;
-    private final EvictionWaits waits = new EvictionWaits();
+    final EvictionWaits waits = new EvictionWaits();
 
     /** The transaction of another manager, whose connection stays in use during this one. */
     private @Nullable Transactions around;
@@ -50,6 +55,9 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
 
     /** Gets the changes of the first reported commit, unless {@link JtaTransactions} does. */
     private @Nullable CacheTransaction repeated;
+
+    /** Belongs to the method that has begun the transaction. */
+    private @Nullable Consumer<Outcome> lastStep;
 
     private volatile boolean commitReported;
     private boolean isReported;
@@ -72,7 +80,37 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
             } else {
                 register(now).isReported = true;
             }
+            CommitListeners.begun();
         }
+    }
+
+    /** Returns whether the thread's innermost transaction advice has begun the thread's transaction. */
+    static boolean isNewOfAdvice() {
+        try {
+            return TransactionAspectSupport.currentTransactionStatus() instanceof DefaultTransactionStatus status && status.isNewTransaction() && status.isNewSynchronization();
+        } catch (NoTransactionException e) {
+            return false;
+        }
+    }
+
+    /** Runs a step after the commit or rollback, and after all other work of the end. Its changes join the last batch. */
+    void atEnd(Consumer<Outcome> step) {
+        lastStep = step;
+        changes();
+    }
+
+    /** Returns whether code of the application follows the commit that has just succeeded. */
+    boolean hasApplicationCallbacks() {
+        return waits.hasApplicationListeners() || (isManagedBySpring() && ApplicationCallbacks.anyIn(TransactionSynchronizationManager.getSynchronizations()));
+    }
+
+    /** Runs a step after a commit, and reports the commit to the callbacks that it registers. Spring would skip them. */
+    static void withNewCallbacks(Runnable step) {
+        var known = Set.copyOf(TransactionSynchronizationManager.getSynchronizations());
+        step.run();
+        TransactionSynchronizationManager.getSynchronizations().stream()
+                .filter(each -> !known.contains(each))
+                .forEach(TransactionSynchronization::afterCommit);
     }
 
     /** Notes that the database commits or rolls back the thread's transaction now. */
@@ -119,7 +157,7 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         return begun;
     }
 
-    private static Transactions ofThread() {
+    static Transactions ofThread() {
         var current = CURRENT.get();
         // After a commit within a JTA transaction, the thread's next method can come before the last callback.
         boolean isKnown = current != null
@@ -180,7 +218,7 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     }
 
     /** Joins the JTA transaction now, because JTA refuses that after an exception has marked it for rollback. */
-    private CacheTransaction changes() {
+    CacheTransaction changes() {
         if (changes == null) {
             var outer = around != null ? around.changes() : atomic ? outer() : null;
             repeated = outer == null ? new CacheTransaction() : null;
@@ -224,14 +262,13 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     /** A failure rolls the transaction back. */
     @Override
     public void beforeCommit(boolean readOnly) {
+        var announcements = atomic && !readOnly ? CommitListeners.beforeCommit() : List.<Runnable>of();
         completing = true;
         if (changes != null) {
             ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
             CommitListeners.await(changes.announce());
         }
-        if (atomic && !readOnly) {
-            CommitListeners.beforeCommit(TransactionSynchronizationManager.getCurrentTransactionName());
-        }
+        announcements.forEach(Runnable::run);
     }
 
     @Override
@@ -276,12 +313,25 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         }
     }
 
+    /** An outer transaction repeats the changes, but not the step. */
+    private CompletionStage<?> runLastStep(Outcome outcome) {
+        var step = lastStep;
+        lastStep = null;
+        if (step != null) {
+            step.accept(outcome);
+        }
+        return CompletableFuture.completedFuture(outcome);
+    }
+
     private void send(CacheTransaction due, int status) {
         var outcome = switch (status) {
             case STATUS_COMMITTED -> partlyRolledBack ? Outcome.UNKNOWN : Outcome.COMMITTED;
             case STATUS_ROLLED_BACK -> atomic ? Outcome.ROLLED_BACK : Outcome.UNKNOWN;
             default -> Outcome.UNKNOWN;
         };
+        if (lastStep != null) {
+            due.atEnd(this, how -> runLastStep(status == STATUS_COMMITTED ? Outcome.COMMITTED : how));
+        }
         var before = CURRENT.get();
         CURRENT.set(this);
         isSending = true;

@@ -27,8 +27,22 @@ record Writes(
         DirectMisses directMisses,
         BiFunction<Object, @Nullable Object, Object> storable,
         Executor continuations) {
-    /** A write that is ready to start. It is either a load or a change. */
-    record Write(@Nullable MethodCall call, boolean isLoad, Function<CachedResults, CompletionStage<?>> start) {}
+    enum Kind {
+        LOAD,
+        PUT,
+        EVICTION
+    }
+
+    /**
+     * A write that is ready to start.
+     *
+     * @param key null for all keys
+     */
+    record Write(@Nullable MethodCall call, Kind kind, @Nullable Object key, Function<CachedResults, CompletionStage<?>> start) {
+boolean isLoad() {
+return kind == Kind.LOAD;
+}
+}
 
     private interface Store {
         CompletionStage<?> into(CachedResults results, Object key, Object value);
@@ -46,12 +60,12 @@ record Writes(
 
     Write eviction(Object key) {
         directMisses.forget(key);
-        return new Write(MethodCall.current(), false, results -> results.evict(key));
+        return new Write(MethodCall.current(), Kind.EVICTION, key, results -> results.evict(key));
     }
 
     Write clearing() {
         directMisses.forget();
-        return new Write(MethodCall.current(), false, CachedResults::clear);
+        return new Write(MethodCall.current(), Kind.EVICTION, null, CachedResults::clear);
     }
 
     /** Decides now whether a put is a load or a change. It stores the key of the call and the value that the method has returned. */
@@ -62,7 +76,7 @@ record Writes(
         var check = call == null ? null : call.check();
         if (call != null && check != null && check.isOf(cache, key)) {
             check.compare(call.name(), value);
-            return new Write(call, true, results -> CompletableFuture.completedFuture(false));
+            return new Write(call, Kind.LOAD, key, results -> CompletableFuture.completedFuture(false));
         }
         var directMiss = directMisses.take(key);
         var isLoad = call == null
@@ -77,7 +91,7 @@ record Writes(
                 : delayed ? cache.results.snapshotKey(key) : () -> key;
         Supplier<@Nullable Object> values =
                 delayed && returned != null ? CallSnapshots.delayed(cache.results, returned) : () -> returned;
-        return new Write(call, isLoad, results -> {
+        return new Write(call, isLoad ? Kind.LOAD : Kind.PUT, key, results -> {
             var keyThen = keys.get();
             var valueThen = values.get();
             if (keyThen != null && !raced && (value == null || valueThen != null)) {
@@ -161,8 +175,11 @@ record Writes(
                         ? new SimpleCacheErrorHandler()
                         : call.source.aspect().getErrorHandler(),
                 failure);
+        if (call != null && !write.isLoad() && isRedirected(call, write, failed)) {
+            return false;
+        }
         Predicate<CompletionStage<?>> awaitNow = stage -> call == null
-                ? observed(write).get(() -> Stages.await(cache.awaited(stage, atOnce)))
+                ? observed(write).get(() -> Stages.join(cache.awaited(stage, atOnce)))
                 : call.awaitWrite(cache.awaited(stage, atOnce), observed(write), continuations, failed);
         var transaction = write.isLoad()
                 ? null
@@ -191,6 +208,18 @@ record Writes(
         return found.join();
     }
 
+    /** Shows a change to its call. Returns whether the method's transaction has taken it. */
+    private boolean isRedirected(MethodCall call, Write write, Consumer<RuntimeException> failed) {
+        var change = new MethodChanges.Change(cache, write.key(), transaction -> start(write, transaction), failed);
+        var receiver = call.run().receiver;
+        if (receiver != null) {
+            receiver.accept(change);
+        } else if (write.kind() == Kind.EVICTION) {
+            call.evicting(change);
+        }
+        return receiver != null;
+    }
+
     /** Adds a write to the last batch of a transaction that is ending. */
     void sendAtEnd(CacheTransaction ending, Write write, boolean throwsFailure, Consumer<RuntimeException> failed) {
         ending.write(
@@ -211,7 +240,7 @@ record Writes(
 
     private static void await(CompletionStage<?> write, Consumer<RuntimeException> failed) {
         try {
-            Stages.await(write);
+            Stages.join(write);
         } catch (RuntimeException e) {
             failed.accept(e);
         }

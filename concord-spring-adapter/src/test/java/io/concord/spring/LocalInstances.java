@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import java.util.function.Consumer;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.Values;
 import java.util.ArrayList;
@@ -46,6 +47,13 @@ final class LocalInstances implements AutoCloseable {
 
     Instance start(
             String endpoint, int timeoutMillis, UnaryOperator<ConcordCacheManagerBuilder> settings, Class<?>... beans) {
+        return startWith(endpoint, timeoutMillis, settings, context -> {
+            context.register(Caching.class, NoResources.class);
+            Arrays.asList(beans).forEach(context::register);
+        });
+    }
+
+    Instance startWith(String endpoint, int timeoutMillis, UnaryOperator<ConcordCacheManagerBuilder> settings, Consumer<AnnotationConfigApplicationContext> beans) {
         var properties = new Properties();
         properties.setProperty("concord.client.endpoints", endpoint);
         properties.setProperty("concord.client.token", store.token());
@@ -54,8 +62,7 @@ final class LocalInstances implements AutoCloseable {
         properties.setProperty("concord.client.caches.loaded.put-after-miss", "load");
         var context = new AnnotationConfigApplicationContext();
         contexts.add(context);
-        context.register(Caching.class, NoResources.class);
-        Arrays.stream(beans).forEach(context::register);
+        beans.accept(context);
         context.registerBean(
                 ConcordCacheManager.class,
                 settings.apply(ConcordCacheManager.builder(null, properties).cacheDefaults(LOCAL))::build);

@@ -53,7 +53,9 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     /** The changes that the next announcement includes, although the set does not have them yet. */
     private final Set<Delivery.Planned> planned = new LinkedHashSet<>();
 
+    /** Fails in an outage. */
     private CompletionStage<?> awaitedAnnouncement = Stages.DONE;
+
     private boolean hasAnnounced;
     private boolean hasPrivateState;
     private boolean isSettled = true;
@@ -284,6 +286,11 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     @Override
     public CompletionStage<?> announce() {
+        return announceOrFail().handle((arrived, failure) -> true);
+    }
+
+    @Override
+    public CompletionStage<?> announceOrFail() {
         return sendFirst(List.of());
     }
 
@@ -334,7 +341,26 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     }
 
     @Override
+    public synchronized void keepLoads() {
+        // A load can contain the value of a put, which the rollback discards.
+        if (changes.isEmpty()) {
+            filled.clear();
+            filledLocally.clear();
+        }
+    }
+
+    /** Returns the caches with loads, unless a change suggests that the transaction has written. */
+    private synchronized List<ResultState> cachesOfMereLoads() {
+        return changes.isEmpty()
+                ? Stream.concat(filled.stream(), filledLocally.stream()).map(Target::cache).distinct().toList()
+                : List.of();
+    }
+
+    @Override
     public CompletionStage<?> end(Outcome outcome, @Nullable CacheTransaction outer) {
+        if (outcome == Outcome.ROLLED_BACK) {
+            cachesOfMereLoads().forEach(ResultState::explainDroppedLoads);
+        }
         if (outcome != Outcome.COMMITTED) {
             localFills().forEach(target -> target.cache().dropLocally(target.scope()));
         }
@@ -391,7 +417,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         CompletionStage<?> announcing;
         synchronized (this) {
             ended = announcements;
-            announcing = awaitedAnnouncement;
+            announcing = awaitedAnnouncement.handle((arrived, failure) -> true);
             announcements = ended.next();
             awaitedAnnouncement = Stages.DONE;
             hasAnnounced = false;

@@ -66,7 +66,7 @@ final class Delivery {
      * Sends the changes that precede a commit. No value is stored then, and a split harms only a note.
      *
      * @param planned further changes that follow the commit
-     * @return completes when the commit may begin; never fails
+     * @return completes when the commit may begin; fails in an outage
      */
     static CompletionStage<?> first(List<CacheChange> changes, List<Planned> planned, Announcements announcements) {
         var delivery = new Delivery(CacheChange.postponeInOutage(changes), false, announcements);
@@ -77,7 +77,7 @@ final class Delivery {
         var done = new CompletableFuture<Boolean>();
         delivery.start(() -> delivery.announce(planned, free).whenComplete((sent, failure) -> {
             delivery.noteOutage(planned, failure);
-            done.complete(true);
+            Stages.complete(done, true, failure);
         }));
         return done;
     }
@@ -102,13 +102,12 @@ final class Delivery {
             change.isSent = true;
             change.cache.forget(change.scope);
         }
-        return sendAnnouncements(planned).handle((arrived, failure) -> {
+        return sendAnnouncements(planned).whenComplete((arrived, failure) -> {
             noteOutage(planned, failure);
             for (var change : changes) {
                 change.stampAfter = change.cache.store.stamp();
                 Stages.complete(change.first, false, failure);
-            }
-            return true;
+}
         });
     }
 

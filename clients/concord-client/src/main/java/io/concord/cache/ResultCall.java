@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.CacheChange.AfterRollback;
 import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.ResultStore.FillResult;
@@ -29,9 +30,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hasDirectPuts whether the application makes the puts itself, and not through an annotation
  */
-public record ResultCall(ResultState cache, CallContext call, boolean hasDirectPuts) {
+public record ResultCall(ResultState cache, CallContext call, boolean hasDirectPuts, DatabaseSession.Source sessions) {
+    public ResultCall(ResultState cache, CallContext call, boolean hasDirectPuts) {
+        this(cache, call, hasDirectPuts, DatabaseSession.Source.of(call));
+    }
+
     public ResultCall(ResultState cache, CallContext call) {
         this(cache, call, false);
+    }
+
+    /** Returns a call that keeps this thread's transaction and session on any thread. */
+    static ResultCall fixed(ResultState cache, CallContext call) {
+        var session = DatabaseSession.Source.of(call).session();
+        return new ResultCall(cache, new CallContext.Fixed(call, call.transaction()), false, () -> session);
     }
 
     /** Returns whether the call's transaction may know better than the cache, so that a read must use a slot. */
@@ -58,9 +69,9 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
                 .whenComplete((read, failure) -> cache.store.count(failure == null && read.value() != null, since));
     }
 
-    /** Completes with null if the transaction has no valid value of its own. */
+    /** Completes with null if neither the transaction nor the session has a valid value of its own. */
     CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, EntrySlot slot) {
-        var load = own.load();
+        var load = own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
         if (own.isChanged() && own.put() == null && load == null) {
             // The answer brings the stamp that the private load needs.
             return cache.read(slot, () -> slot.read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED)))
@@ -94,7 +105,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         return cache.detach(fill, stamp) ? CompletableFuture.completedFuture(FillResult.NOTHING) : fill;
     }
 
-    /** The value of a key that has changed during the transaction is stored only for that transaction. */
+    /** The value of a key that has changed during the transaction or session is stored only for them. */
     CompletionStage<FillResult> awaitedFill(EntrySlot slot, Object value, long missStamp) {
         var transaction = call.transaction();
         if ((cache.policy.isOffline() && !cache.store.servesStale())
@@ -109,14 +120,18 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         }
         return cache.fill(slot.scope(), () -> {
             var tags = cache.policy.tags(slot.key(), value);
-            Runnable forget = transaction != null && (isChanged || stamp < missStamp)
-                    ? keepPrivately(transaction, slot, new ChangeSet.Load(slot.hold(value, tags), missStamp))
-                    : () -> {};
+            var session = !isChanged && stamp < missStamp ? sessions.session() : null;
+            var load = session != null || (transaction != null && (isChanged || stamp < missStamp))
+                    ? new ChangeSet.Load(slot.hold(value, tags), missStamp)
+                    : null;
+            Runnable forget = transaction != null && load != null ? keepPrivately(transaction, slot, load) : () -> {};
             return isChanged
                     ? CompletableFuture.completedFuture(FillResult.NOTHING)
                     : slot.fill(value, tags, stamp, false).thenApply(filled -> {
                         if (filled.stored() || filled.existing() != null) {
                             forget.run();
+                        } else if (session != null && load != null) {
+                            SessionLoads.keep(session, cache, slot, load, transaction);
                         }
                         return droppedIfFailed(transaction, slot, filled);
                     });
@@ -334,6 +349,15 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         var change = CacheChange.evicting(cache, scope, null);
         change.isSent = true;
         record(transactionOfChange(), change);
+    }
+
+    /** See {@link io.concord.cache.internal.CommitSteps#evictAtEnd}. */
+    void evictAtEnd(Scope scope) {
+        var change = CacheChange.evicting(cache, scope, null);
+        change.isSent = true;
+        change.isPrivate = true;
+        skipAfterRollback(change, true);
+        record(call.transaction(), change);
     }
 
     @SuppressWarnings("deprecation")

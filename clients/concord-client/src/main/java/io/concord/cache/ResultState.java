@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.concord.cache.internal.OutagePolicy;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.ResultStore;
@@ -27,7 +28,8 @@ import java.util.function.Supplier;
  * they have acted here already. A change that fails is resent as an eviction. Thread-safe.
  */
 public final class ResultState implements OwnWrites {
-    private static final int DETACHED_MAX = 64;
+    private static final System.Logger LOG = System.getLogger(ResultState.class.getName());
+ private static final int DETACHED_MAX = 64;
     private static final int UNSTORED_MAX = 1_024;
 
     final ResultStore store;
@@ -57,6 +59,7 @@ public final class ResultState implements OwnWrites {
     private final PendingWrites storing = new PendingWrites(new AtomicInteger());
 
     private final Semaphore detached = new Semaphore(DETACHED_MAX);
+ private final AtomicBoolean hasExplainedDroppedLoads = new AtomicBoolean();
 
     ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries) {
         this(store, policy, evictionRetries, WaitLimit.forCluster(), EnumSet.allOf(Safeguard.class));
@@ -241,6 +244,17 @@ public final class ResultState implements OwnWrites {
     void dropLocally(Scope scope) {
         changeListener.accept(scope);
         store.dropLocally(scope);
+    }
+
+    /** Tells once how a transaction that only reads can keep its loads. */
+    void explainDroppedLoads() {
+        if (policy instanceof OutagePolicy && !hasExplainedDroppedLoads.getAndSet(true)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cache '" + store.name() + "': a rollback has dropped the values that its transaction had loaded,"
+                            + " because they can contain uncommitted data. If the transaction only reads, declare it with"
+                            + " @Transactional(readOnly = true). In Jakarta EE, name its exception in dontRollbackOn");
+        }
     }
 
     /** Returns whether {@link ResultStore#relay} is current. */

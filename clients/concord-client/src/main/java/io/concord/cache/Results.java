@@ -1,5 +1,8 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.internal.CommitSteps;
+import java.util.function.Consumer;
 import io.concord.cache.internal.LeaseWait;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.operation.ClusterEntries;
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** The entrance of the engine for one cache: answers a hit from memory, passes all other calls to {@link ResultCall}, and lets threads wait. */
 // Justification: the stages complete with null for a miss.
 @SuppressWarnings("NullAway")
-final class Results implements CachedResults, ResultParts.Source, LocalHits.Source, LeaseWait {
+final class Results implements CachedResults, ResultParts.Source, LocalHits.Source, LeaseWait, CommitSteps {
     private static final Object ABSENT = new Object();
 
     private final Parts cache;
@@ -142,9 +145,18 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
         return ResultCall.hasPrivateState(call) ? null : values().readFromMemory(key, call, ifAbsent);
     }
 
+    private boolean hasSessionLoads() {
+        return SessionLoads.anyIn(DatabaseSession.Source.of(call).session());
+    }
+
     @Override
     public @Nullable Object get(Object key) {
-        var found = readFromMemory(key, ABSENT);
+        // Only a miss pays for the search of the session.
+        boolean mayHaveSession = call instanceof DatabaseSession.Source;
+        var found = readFromMemory(key, mayHaveSession ? null : ABSENT);
+        if (found == null && mayHaveSession && isLocal() && !hasSessionLoads()) {
+            found = readFromMemory(key, ABSENT);
+        }
         if (found == null) {
             return awaitRead(key);
         }
@@ -172,7 +184,7 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     private Object loadAfterMiss(Object key, Supplier<Object> loader) {
         var values = values();
         boolean needsNoWait =
-                isLocal() && state().store.isLeased() && state().isApplied() && !ResultCall.hasPrivateState(call);
+                isLocal() && state().store.isLeased() && state().isApplied() && !ResultCall.hasPrivateState(call) && !hasSessionLoads();
         var loaded = needsNoWait
                 ? cache.loads().loadAlone(call, values.slot(key, steps(), call), () -> timed(loader))
                 : null;
@@ -284,17 +296,37 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
 
     @Override
     public void expectChange(@Nullable Object key, boolean isCertain) {
-        var values = values();
-        if (!isLocal()) {
+        if (isLocal()) {
+            forEachScope(key, scope -> rules().plan(scope, isCertain));
+        }
+    }
+
+    @Override
+    public void evictAtEnd(@Nullable Object key) {
+        try {
+            forEachScope(key, rules()::evictAtEnd);
+        } catch (UnsupportedKeyException e) {
+            entries().namesToEvict(key).forEach(name -> rules().evictAtEnd(new Scope.One(name)));
+        }
+    }
+
+    private void forEachScope(@Nullable Object key, Consumer<Scope> action) {
+        if (key == null) {
+            action.accept(Scope.ALL);
             return;
         }
-        if (key == null) {
-            rules().plan(Scope.ALL, isCertain);
-        } else {
-            var slot = values.slot(key, steps(), call);
-            rules().plan(slot.scope(), isCertain);
-            values.aliases(slot).forEach(alias -> rules().plan(new Scope.One(alias), isCertain));
-        }
+        var values = values();
+        var slot = values.slot(key, steps(), call);
+        action.accept(slot.scope());
+        values.aliases(slot).forEach(alias -> action.accept(new Scope.One(alias)));
+    }
+
+    @Override
+    public CompletionStage<?> whenReachable() {
+        var store = state().store;
+        return store.whenRouted()
+                .thenCompose(routed -> store.relay() != null ? Stages.DONE : entries().stamps().fetch().thenApply(answered -> true))
+                .whenComplete((done, failure) -> state().outage.note(failure));
     }
 
     @Override

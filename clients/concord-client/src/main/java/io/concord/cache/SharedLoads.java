@@ -81,7 +81,7 @@ public final class SharedLoads {
     public CompletionStage<Object> readOrLoad(
             CallContext context, EntrySlot slot, Supplier<CompletionStage<Object>> loader) {
         long since = System.nanoTime();
-        var origin = new ResultCall(state, new CallContext.Fixed(context, context.transaction()));
+        var origin = ResultCall.fixed(state, context);
         var own = origin.ownState(slot);
         return origin.readOwn(own, slot).thenCompose(value -> {
             if (value == null && !own.isChanged()) {
@@ -104,7 +104,7 @@ public final class SharedLoads {
      * Returns null if another caller loads the key, or has just loaded it.
      */
     @Nullable Object loadAlone(CallContext context, EntrySlot slot, Supplier<Object> loader) {
-        var origin = new ResultCall(state, new CallContext.Fixed(context, context.transaction()));
+        var origin = ResultCall.fixed(state, context);
         var load = new Load(origin);
         load.thread = Thread.currentThread();
         var identity = slot.identity();

@@ -1,14 +1,21 @@
 package io.concord.cache.internal;
 
+import java.util.concurrent.CompletionStage;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.ResultPolicy;
 import java.util.List;
 
-/** Tells an adapter which caches it waits for. The engine's own {@link CacheTransaction.Changes} implement this. */
+/** The changes of a transaction, as an adapter sees them. The engine's own {@link CacheTransaction.Changes} implement this. */
 public interface ChangedCaches {
     /** Returns the policy of each cache that has a change. */
     List<ResultPolicy> policies();
 
     /** Returns whether {@link CacheTransaction#settle} would send changes now. */
     boolean needsSettling();
+
+    /** Like {@link CacheTransaction#announce}, but fails in an outage. */
+    CompletionStage<?> announceOrFail();
+
+    /** Declares that the transaction has written nothing, so that its rollback need not drop its loads. */
+    void keepLoads();
 }

@@ -1,5 +1,7 @@
 package io.concord.spring.boot;
 
+import org.springframework.aop.framework.ReflectiveMethodInvocation;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
@@ -24,6 +26,9 @@ final class ClientRuntimeHints implements RuntimeHintsRegistrar {
                         classLoader,
                         "io.concord.jcache.ConcordCachingProvider",
                         MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
+        hints.reflection()
+                .registerType(CacheAspectSupport.class, type -> type.withField("initialized"))
+                .registerType(ReflectiveMethodInvocation.class, type -> type.withField("interceptorsAndDynamicMethodMatchers").withField("currentInterceptorIndex"));
         registerSerialization(hints, SimpleKey.class);
         registerSerialization(hints, NullValue.class);
         BindableRuntimeHintsRegistrar.forTypes(NearCacheKeys.Near.class).registerHints(hints);

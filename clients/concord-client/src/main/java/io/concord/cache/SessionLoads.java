@@ -1,0 +1,44 @@
+package io.concord.cache;
+
+import org.jspecify.annotations.Nullable;
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.cache.internal.DatabaseSession;
+/**
+ * Keeps the loads that a cache has refused because their {@link DatabaseSession} is older than the last change of their key. Only that session
+ * gets them: its next load would read the same entities.
+ */
+final class SessionLoads {
+    private static final int LOADS_MAX = 1_000;
+
+    private record Name(ResultState cache, Object identity) {}
+
+    private record Kept(ChangeSet.Load load, @Nullable CacheTransaction transaction) {}
+
+    private SessionLoads() {}
+
+    static boolean anyIn(@Nullable DatabaseSession session) {
+        return session != null && !session.attributes().isEmpty();
+    }
+
+    /** The snapshot of a transaction ends before the session does, so a load within a transaction is as old as that. */
+    static void keep(DatabaseSession session, ResultState cache, EntrySlot slot, ChangeSet.Load load, @Nullable CacheTransaction transaction) {
+        var start = session.transactionStart();
+        long stamp = start.isEmpty() ? load.stamp() : Math.min(load.stamp(), cache.store.stampAt(start.getAsLong()));
+        if (session.attributes().size() >= LOADS_MAX) {
+            session.attributes().clear();
+        }
+        session.attributes().put(new Name(cache, slot.identity()), new Kept(new ChangeSet.Load(load.value(), stamp), transaction));
+    }
+
+    /** The caller must still check the stamp of the result. */
+    static ChangeSet.@Nullable Load find(@Nullable DatabaseSession session, ResultState cache, EntrySlot slot) {
+        if (session == null || !(session.attributes().get(new Name(cache, slot.identity())) instanceof Kept kept)) {
+            return null;
+        }
+        var transaction = kept.transaction();
+        boolean isRolledBack = transaction != null && transaction.hasFailed() && !transaction.isReadOnly();
+        boolean isApplied = slot.isExact() ? cache.isApplied(slot.scope()) : cache.isApplied();
+        return isApplied && !isRolledBack ? kept.load() : null;
+    }
+}

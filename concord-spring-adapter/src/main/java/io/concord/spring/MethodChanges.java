@@ -1,0 +1,233 @@
+package io.concord.spring;
+
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.function.Consumer;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.aopalliance.intercept.MethodInterceptor;
+import java.util.concurrent.CompletableFuture;
+import io.concord.cache.internal.ChangedCaches;
+import java.util.function.Function;
+import java.util.ArrayList;
+import org.aopalliance.intercept.MethodInvocation;
+import io.concord.jcache.api.CacheTransaction;
+import java.util.concurrent.CompletionStage;
+import java.util.HashSet;
+import org.springframework.cache.interceptor.CacheEvictOperation;
+import java.util.Comparator;
+/** The puts and evictions of one call, as a transaction within its body needs them. */
+final class MethodChanges {
+    /** The call of the method. */
+    interface Call extends MethodInvocation {
+        /** Returns the changes that the call sends at its end. */
+        CacheTransaction ownChanges();
+
+        /** Returns Concord's caches among those of the method's operations. */
+        List<MethodCache> caches();
+
+        /** Runs a step as a part of the call. If there is a receiver, it gets the step's changes instead of the caches. */
+        void redirect(@Nullable Consumer<Change> receiver, Runnable step);
+    }
+
+    /**
+     * A change that has reached one of Concord's caches.
+     *
+     * @param key null for all keys
+     * @param failed passes a failure to the application's error handler
+     */
+    record Change(MethodCache cache, @Nullable Object key, Function<CacheTransaction, CompletionStage<?>> start, Consumer<RuntimeException> failed) {}
+
+    final Call call;
+    final CachedMethod method;
+
+    /** The evictions with {@code beforeInvocation}. */
+    final List<Change> early = new ArrayList<>(0);
+
+    /** Null if Spring's interceptor does not show them. */
+    private @Nullable List<LateChange> late;
+
+    private boolean canMake;
+
+    MethodChanges(Call call, CachedMethod method) {
+        this.call = call;
+        this.method = method;
+    }
+
+    /** Runs Spring's interceptor. A subclass of the application keeps its place. */
+    @Nullable Object intercept(MethodInterceptor spring) throws Throwable {
+        var own = spring.getClass() == CacheInterceptor.class ? method.changeInterceptor() : null;
+        if (own == null) {
+            return spring.invoke(call);
+        }
+        late = new ArrayList<>();
+        canMake = true;
+        return own.invoke(call, late);
+    }
+
+    /** Leaves the changes to Spring. */
+    void forbidMaking() {
+        canMake = false;
+    }
+
+    /** Returns whether {@link #make} can take Spring's place. */
+    boolean canMake() {
+        return canMake;
+    }
+
+    boolean isEmptyAfterBody() {
+        return call.caches().isEmpty() || (!method.operations.isEmpty() && method.operations.stream().noneMatch(LateChange::followsBody));
+    }
+
+    /** Is empty for the annotations of JSR-107. */
+    private List<LateChange> late() {
+        if (late == null) {
+            var own = method.changeInterceptor();
+            late = own == null ? List.of() : own.changesOf(call, method.operations);
+        }
+        return late;
+    }
+
+    /** A decorator or a resolver of the application can change the keys and the names. */
+    private boolean hasUnknownKeys() {
+        return method.mayHaveDecorator() || late().isEmpty();
+    }
+
+    private Stream<MethodCache> cachesOf(LateChange change) {
+        return call.caches().stream().filter(cache -> change.getCacheNames().contains(cache.entries.getName()));
+    }
+
+    /**
+     * Plans the changes, so that a crash after the next commit leaves no stale value.
+     *
+     * @param followAtOnce false if the body may run for long after that commit, or fail. The values then stay in use, unless this instance dies
+     */
+    void plan(CacheTransaction announcing, boolean followAtOnce) {
+        if (call.caches().stream().noneMatch(cache -> cache.results.isLocal())) {
+            return;
+        }
+        if (hasUnknownKeys()) {
+            call.caches().forEach(cache -> cache.expectChange(announcing, null, false));
+            return;
+        }
+        for (var change : late()) {
+            var key = change.hasSimpleKey() ? change.keyWithoutResult() : null;
+            boolean isCertain = followAtOnce && change.isCertain() && (key != null || change.isClear());
+            cachesOf(change).forEach(cache -> cache.expectChange(announcing, key, isCertain));
+        }
+    }
+
+    /** Returns whether an outage must stop the commit. */
+    boolean needsCluster() {
+        return call.caches().stream().anyMatch(MethodCache::failsChangesInOutage);
+    }
+
+    CompletableFuture<?> whenReachable() {
+        // One answer proves the connection for all shared caches of a manager.
+        var asked = new HashSet<Object>();
+        return CompletableFuture.allOf(call.caches().stream()
+                .filter(MethodCache::failsChangesInOutage)
+                .filter(cache -> cache.results.isLocal() || asked.add(cache.entries.getCacheManager()))
+                .map(cache -> cache.whenReachable().toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    static CompletionStage<?> announceOrFail(CacheTransaction announcing) {
+        return announcing.changes() instanceof ChangedCaches changed ? changed.announceOrFail() : announcing.announce();
+    }
+
+    /**
+     * Lets the changes fail before the commit, and changes no value of Concord. Returns normally if their conditions are false, or if a decorator
+     * or the error handler accepts the failure.
+     *
+     * @param result null if it is unknown
+     */
+    void fail(LateChange.@Nullable Result result, RuntimeException outage) {
+        Consumer<Change> refuse = change -> {
+            if (change.cache().failsChangesInOutage()) {
+                throw outage;
+            }
+        };
+        if (method.operations.isEmpty()) {
+            repeatInterceptor(refuse);
+        } else if (result == null) {
+            late().stream().filter(change -> !hasUnknownKeys() && cachesOf(change).anyMatch(MethodCache::failsChangesInOutage)).forEach(change -> change.report(outage));
+        } else {
+            late().forEach(change -> call.redirect(refuse, () -> fail(change, result, outage)));
+        }
+    }
+
+    private static void fail(LateChange change, LateChange.Result result, RuntimeException outage) {
+        var failures = new ArrayList<RuntimeException>();
+        try {
+            change.make(result, failures::add);
+        } catch (RuntimeException needsTheFlush) {
+            change.report(outage);
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+    }
+
+    /** The annotations of JSR-107 need no result, so a run without the body shows their keys. */
+    private void repeatInterceptor(Consumer<Change> receiver) {
+        call.redirect(receiver, () -> {
+            try {
+                method.interceptor().invoke(new TransactionAdvice.Intercepted(call, body -> null));
+            } catch (Throwable e) {
+                throw Stages.unchecked(e);
+            }
+        });
+    }
+
+    /** Makes the puts and then the evictions in Spring's place. Spring itself continues with an expression that fails, and throws. */
+    void make(LateChange.Result result, @Nullable Consumer<Change> receiver, Consumer<RuntimeException> failed) {
+        var ordered = new ArrayList<>(late());
+        ordered.sort(Comparator.comparing(change -> change.getOperation() instanceof CacheEvictOperation));
+        call.redirect(receiver, () -> {
+            for (var change : ordered) {
+                try {
+                    change.make(result, failed);
+                } catch (RuntimeException reportedBySpringLater) {
+                    return;
+                }
+                change.setMade(true);
+            }
+        });
+    }
+
+    /** Prepares a further subscription to the method's publisher. */
+    void reset() {
+        late().forEach(change -> change.setMade(false));
+    }
+
+    /** A checked exception commits, but Spring evicts nothing. Local values are only copies, so they go all the same. */
+    void evictAfterException(CacheTransaction transaction) {
+        for (var change : hasUnknownKeys() ? List.<LateChange>of() : late()) {
+            var key = change.isCertain() ? change.keyWithoutResult() : null;
+            if (change.isCertain() && (key != null || change.isClear())) {
+                cachesOf(change).forEach(cache -> evictCopies(transaction, cache, key));
+            }
+        }
+    }
+
+    /** Evicts the values that Spring may change after the transaction. An unknown key costs all local values of its cache. */
+    void evictAhead(CacheTransaction transaction) {
+        if (method.operations.isEmpty()) {
+            repeatInterceptor(change -> evictCopies(transaction, change.cache(), change.key()));
+        } else if (hasUnknownKeys()) {
+            call.caches().forEach(cache -> evictCopies(transaction, cache, null));
+        } else {
+            for (var change : late()) {
+                var key = change.keyWithoutResult();
+                cachesOf(change).forEach(cache -> evictCopies(transaction, cache, key));
+            }
+        }
+    }
+
+    private static void evictCopies(CacheTransaction transaction, MethodCache cache, @Nullable Object key) {
+        if (cache.results.isLocal() && !cache.results.keepsEntries()) {
+            cache.evictAtEnd(transaction, key);
+        }
+    }
+}

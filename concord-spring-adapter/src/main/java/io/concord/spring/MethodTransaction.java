@@ -1,0 +1,219 @@
+package io.concord.spring;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+import java.util.ArrayList;
+import io.concord.jcache.api.Outage;
+import java.util.concurrent.CompletionStage;
+import org.springframework.util.ObjectUtils;
+import org.aopalliance.intercept.MethodInvocation;
+import io.concord.jcache.api.CacheTransaction;
+import java.util.concurrent.TimeUnit;
+import org.springframework.aop.support.AopUtils;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+/**
+ * Gives the changes of a method to the method's own transaction. By default, Spring's cache advice is the outer one, and would make them after
+ * that transaction and its callbacks. Here they are announced before the commit, and evaluated right after it, because a flush can still change
+ * the result. Used by the thread of the body. Loaded only if spring-tx is present.
+ */
+final class MethodTransaction implements CommitListeners.Listener {
+    /** Half the life of an announcement. */
+    private static final long ANNOUNCED_NANOS_MAX = TimeUnit.SECONDS.toNanos(25);
+
+    private static final Runnable NOTHING = () -> {};
+
+    private final MethodChanges changes;
+    private final List<RuntimeException> failures = new ArrayList<>(0);
+
+    /** The method's own transaction while it is open. */
+    private @Nullable Transactions own;
+
+    /** Null if other advice hides the end of the body, or if Spring must make the changes. */
+    private LateChange.@Nullable Result result;
+
+    private @Nullable EvictionWaits waits;
+    private boolean hasThrown;
+
+    /** Whether the result completes after the commit. */
+    private boolean isPending;
+
+    /** Whether the application has accepted an outage before the commit, so that the changes do not wait again. */
+    private boolean isInOutage;
+
+    private boolean isInBody;
+    private volatile boolean isOver;
+
+    /** When the changes were last announced for another transaction; 0 for never. */
+    private long announcedNanos;
+
+    MethodTransaction(MethodChanges changes) {
+        this.changes = changes;
+        this.isPending = changes.method.isAsynchronous;
+    }
+
+    /** Runs the remaining advice and the body. */
+    @Nullable Object proceed(MethodInvocation rest) throws Throwable {
+        Object returned;
+        try {
+            returned = CommitListeners.during(this, () -> TransactionAdvice.proceed(rest, this::inTransaction));
+        } finally {
+            isOver = true;
+            if (waits != null) {
+                waits.runPostponed();
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+        return returned;
+    }
+
+    private @Nullable Object inTransaction(MethodInvocation body) throws Throwable {
+        if (isOver) {
+            // Only a reactive transaction begins after its advice has returned.
+            return ReactiveMethodTransaction.around(body.proceed(), changes);
+        }
+        if (own == null && Transactions.isNewOfAdvice()) {
+            join();
+        }
+        isInBody = true;
+        hasThrown = true;
+        var returned = body.proceed();
+        hasThrown = false;
+        if (own != null) {
+            var complete = completeResult(returned);
+            isPending = complete == null;
+            result = changes.canMake() ? complete : null;
+        }
+        return returned;
+    }
+
+    private static LateChange.@Nullable Result completeResult(@Nullable Object returned) {
+        if (returned instanceof CompletableFuture<?> future) {
+            return future.isDone() && !future.isCompletedExceptionally() ? new LateChange.Result(future, future.join(), true) : null;
+        }
+        return returned != null && CachedMethod.HAS_REACTOR && CachedMethod.isPublisher(returned)
+                ? null
+                : new LateChange.Result(returned, ObjectUtils.unwrapOptional(returned), false);
+    }
+
+    /** Recognizes the transaction by its name, because other advice or a second proxy can hide its advice. */
+    @Override
+    public void begun() {
+        var name = TransactionSynchronizationManager.getCurrentTransactionName();
+        var method = changes.call.getMethod();
+        var target = changes.call.getThis();
+        if (own == null && !isInBody && name != null && target != null
+                && (AopUtils.isAopProxy(target) ? name.endsWith("." + method.getName()) : name.equals(ClassUtils.getQualifiedMethodName(method, AopUtils.getTargetClass(target))))) {
+            join();
+        }
+    }
+
+    private void join() {
+        if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || changes.call.caches().isEmpty()) {
+            return;
+        }
+        var joined = Transactions.ofThread();
+        own = joined;
+        changes.early.forEach(done -> done.cache().evictAtEnd(joined.changes(), done.key()));
+        joined.atEnd(outcome -> {
+            own = null;
+            if (outcome != Outcome.ROLLED_BACK && !hasThrown && !isPending && !changes.isEmptyAfterBody()) {
+                change(joined, outcome);
+            }
+        });
+    }
+
+    /** A decorator expects that a change has happened when its cache returns, so that change cannot wait for the others. */
+    private boolean joinsChangeSet() {
+        return result != null && !changes.method.mayHaveDecorator();
+    }
+
+    @Override
+    public Runnable beforeCommit() {
+        var committing = Transactions.ofThread();
+        if (changes.isEmptyAfterBody()) {
+            return NOTHING;
+        }
+        if (!committing.equals(own)) {
+            return announceForOther();
+        }
+        if (hasThrown) {
+            changes.evictAfterException(committing.changes());
+            return NOTHING;
+        }
+        if (joinsChangeSet()) {
+            waits = committing.waits.leaveToAdvice();
+        }
+        var announcing = joinsChangeSet() ? committing.changes() : changes.call.ownChanges();
+        boolean needsCluster = changes.needsCluster();
+        if (needsCluster) {
+            require(changes.whenReachable());
+        }
+        changes.plan(announcing, !isPending);
+        if (needsCluster && !isInOutage) {
+            return () -> require(MethodChanges.announceOrFail(announcing));
+        }
+        return joinsChangeSet() ? NOTHING : () -> CommitListeners.await(announcing.announce());
+    }
+
+    private Runnable announceForOther() {
+        long now = System.nanoTime();
+        if (announcedNanos != 0 && now - announcedNanos < ANNOUNCED_NANOS_MAX) {
+            return NOTHING;
+        }
+        announcedNanos = now;
+        changes.plan(changes.call.ownChanges(), false);
+        return () -> CommitListeners.await(changes.call.ownChanges().announce());
+    }
+
+    /** An exception rolls the transaction back. The change itself reports any failure but an outage. */
+    private void require(CompletionStage<?> answer) {
+        try {
+            Stages.join(answer);
+        } catch (RuntimeException e) {
+            if (Outage.isTemporary(e)) {
+                changes.fail(result, e);
+                isInOutage = true;
+            }
+        }
+    }
+
+    private void change(Transactions ending, Outcome outcome) {
+        var known = result;
+        if (known == null || outcome == Outcome.UNKNOWN) {
+            if (outcome == Outcome.UNKNOWN || ending.hasApplicationCallbacks()) {
+                changes.evictAhead(ending.changes());
+            }
+        } else if (joinsChangeSet()) {
+            changes.make(known, change -> add(ending.changes(), change), failures::add);
+        } else if (ending.changes().size() > 0 || ending.hasApplicationCallbacks()) {
+            changes.call.redirect(null, () -> Transactions.withNewCallbacks(() -> changes.make(known, null, failures::add)));
+        }
+    }
+
+    private void add(CacheTransaction ending, MethodChanges.Change change) {
+        ending.write(false, () -> change.start().apply(ending), sent -> {
+            var awaited = change.cache().awaited(sent, false);
+            if (!isInOutage) {
+                Transactions.await(change.cache().observedWait(), false, () -> await(change, awaited));
+            }
+        });
+    }
+
+    /** The caller gets the failure only after the callbacks of the application have run. */
+    private void await(MethodChanges.Change change, CompletionStage<?> sent) {
+        try {
+            Stages.join(sent);
+        } catch (RuntimeException e) {
+            try {
+                change.failed().accept(e);
+            } catch (RuntimeException rethrown) {
+                failures.add(rethrown);
+            }
+        }
+    }
+}

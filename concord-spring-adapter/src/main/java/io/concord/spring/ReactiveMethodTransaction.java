@@ -1,0 +1,74 @@
+package io.concord.spring;
+
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import org.springframework.core.ReactiveAdapterRegistry;
+import reactor.core.publisher.Mono;
+import io.concord.jcache.api.CacheTransaction;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.ArrayList;
+import io.concord.jcache.api.Outage;
+import org.springframework.util.CollectionUtils;
+/** Like {@link MethodTransaction}, for one subscription with a reactive transaction. Loaded only if spring-tx and Reactor are present. */
+final class ReactiveMethodTransaction implements ReactiveTransactions.Owner {
+    private final MethodChanges changes;
+    private final List<RuntimeException> failures = new ArrayList<>(0);
+
+    /** Null until the body has completed. */
+    private volatile LateChange.@Nullable Result result;
+
+    private ReactiveMethodTransaction(MethodChanges changes) {
+        this.changes = changes;
+    }
+
+    /** Converts the result of a body, which a reactive transaction is about to subscribe to. */
+    static @Nullable Object around(@Nullable Object returned, MethodChanges changes) {
+        var adapter = returned == null ? null : ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned.getClass());
+        if (adapter == null || returned instanceof CompletionStage || changes.call.caches().isEmpty()) {
+            return returned;
+        }
+        changes.reset();
+        var own = new ReactiveMethodTransaction(changes);
+        var elements = new ArrayList<Object>();
+        var body = Flux.from(adapter.toPublisher(returned));
+        var watched = changes.isEmptyAfterBody() ? body : body.doOnNext(elements::add).doOnComplete(() ->
+                own.result = new LateChange.Result(returned, adapter.isMultiValue() ? elements : CollectionUtils.firstElement(elements), true));
+        var joined = ReactiveTransactions.own(changes.call.ownChanges(), own).thenMany(watched);
+        return adapter.fromPublisher(adapter.isMultiValue() ? joined : joined.singleOrEmpty());
+    }
+
+    @Override
+    public Mono<?> beforeCommit(CacheTransaction transaction) {
+        if (changes.isEmptyAfterBody()) {
+            return Mono.empty();
+        }
+        if (result == null) {
+            changes.evictAfterException(transaction);
+            return Mono.empty();
+        }
+        return ReactiveTransactions.after(changes.whenReachable())
+                .then(Mono.defer(() -> {
+                    changes.plan(transaction, false);
+                    return changes.needsCluster() ? ReactiveTransactions.after(MethodChanges.announceOrFail(transaction)) : Mono.empty();
+                }))
+                .onErrorResume(RuntimeException.class, failure -> {
+                    if (Outage.isTemporary(failure)) {
+                        changes.fail(changes.canMake() ? result : null, failure);
+                    }
+                    return Mono.empty();
+                });
+    }
+
+    @Override
+    public void afterCommit() {
+        var known = result;
+        if (known != null && changes.canMake()) {
+            changes.make(known, null, failures::add);
+        }
+        if (!failures.isEmpty()) {
+            // Spring repeats the changes, and its caller gets the failure.
+            changes.reset();
+        }
+    }
+}
