@@ -4,11 +4,15 @@ import io.concord.cdi.NamedCache;
 import io.concord.client.Concord;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.transaction.Transactional;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.io.Serializable;
@@ -35,10 +39,13 @@ public class Catalog extends HttpServlet {
 
     public record Price(String amount) implements Serializable {}
 
+    public record Changed(Runnable listener) {}
+
     @ApplicationScoped
     @CacheDefaults(cacheName = "prices")
     public static class Prices {
         @Inject @NamedCache("prices") Cache<String, Price> cache;
+        @Inject Event<Changed> events;
 
         @CacheResult
         public Price get(@CacheKey String item, String inDatabase) {
@@ -50,6 +57,22 @@ public class Catalog extends HttpServlet {
 
         @CacheRemove
         public void remove(String item) {}
+
+        @Transactional
+        @CacheRemove
+        public void change(@CacheKey String item, Runnable listener) {
+            events.fire(new Changed(listener));
+        }
+
+        @Transactional
+        @CacheRemove(afterInvocation = false)
+        public void removeFirst(@CacheKey String item, Runnable body) {
+            body.run();
+        }
+
+        void afterCommit(@Observes(during = TransactionPhase.AFTER_SUCCESS) Changed event) {
+            event.listener().run();
+        }
 
         @PreDestroy
         void stop() {
@@ -64,11 +87,14 @@ public class Catalog extends HttpServlet {
         try {
             for (var step : request.getQueryString().split("&")) {
                 var words = step.split("=");
+                Runnable readElsewhere = () -> read.add(CompletableFuture.supplyAsync(
+                                () -> prices.get(item, words[1]).amount(), task -> new Thread(task).start())
+                        .join());
                 switch (words[0]) {
                     case "get" -> read.add(prices.get(item, words[1]).amount());
-                    case "other" -> read.add(CompletableFuture.supplyAsync(
-                                    () -> prices.get(item, words[1]).amount(), task -> new Thread(task).start())
-                            .join());
+                    case "other" -> readElsewhere.run();
+                    case "change" -> prices.change(item, readElsewhere);
+                    case "remove-first" -> prices.removeFirst(item, readElsewhere);
                     case "put" -> prices.put(item, new Price(words[1]));
                     case "remove" -> prices.remove(item);
                     case "remove-directly" -> manager.getCache("prices").remove(item);

@@ -1,9 +1,9 @@
 package io.concord.spring;
 
-import java.util.concurrent.atomic.AtomicReference;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.aopalliance.aop.Advice;
@@ -38,8 +38,8 @@ final class CacheAdvice implements MethodInterceptor {
     private record Known(Method method, @Nullable Class<?> target, boolean isAsynchronous, boolean onlyLoads) {}
 
     private CacheAdvice(Supplier<Object> spring, @Nullable BeanFactory beans) {
-        this.methods = SingletonSupplier.of(
-                () -> new CachedMethod.Source((AbstractCacheInvoker) spring.get(), beans, new ConcurrentHashMap<>(), new AtomicReference<>()));
+        this.methods = SingletonSupplier.of(() -> new CachedMethod.Source(
+                (AbstractCacheInvoker) spring.get(), beans, new ConcurrentHashMap<>(), new AtomicReference<>()));
         this.context = new CallerContext(beans);
     }
 
@@ -54,7 +54,7 @@ final class CacheAdvice implements MethodInterceptor {
             knownInterceptor = interceptor;
         }
         var method = lookUp(invocation, source);
-var call = method.isAsynchronous() ? asynchronousCall(invocation, source) : new MethodCall(invocation, source);
+        var call = method.isAsynchronous() ? asynchronousCall(invocation, source) : new MethodCall(invocation, source);
         try {
             return call.intercept(method.onlyLoads() ? interceptor : call.changing(interceptor));
         } catch (Exception e) {
@@ -72,7 +72,7 @@ var call = method.isAsynchronous() ? asynchronousCall(invocation, source) : new 
     }
 
     private MethodCall asynchronousCall(MethodInvocation invocation, CachedMethod.Source source) {
-if (!CachedMethod.HAS_REACTOR) {
+        if (!CachedMethod.HAS_REACTOR) {
             return new AsynchronousCall(invocation, source, context);
         }
         return KotlinDetector.isSuspendingFunction(invocation.getMethod())

@@ -1,7 +1,5 @@
 package io.concord.spring;
 
-import org.aopalliance.intercept.MethodInterceptor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
@@ -12,8 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -52,7 +52,11 @@ final class CachedMethod {
     @interface Undecorated {}
 
     /** The methods of one of Spring's cache interceptors. */
-    record Source(AbstractCacheInvoker aspect, @Nullable BeanFactory beans, Map<MethodClassKey, CachedMethod> known, AtomicReference<@Nullable ChangeInterceptor> changes) {
+    record Source(
+            AbstractCacheInvoker aspect,
+            @Nullable BeanFactory beans,
+            Map<MethodClassKey, CachedMethod> known,
+            AtomicReference<@Nullable ChangeInterceptor> changes) {
         CachedMethod of(Method method, @Nullable Object target) {
             var type = target == null ? method.getDeclaringClass() : AopProxyUtils.ultimateTargetClass(target);
             var found = known.get(new MethodClassKey(method, type));
@@ -95,7 +99,7 @@ final class CachedMethod {
 
     private final Source source;
     private volatile @Nullable ChangeInterceptor changeInterceptor;
-private volatile @Nullable Boolean mayHaveDecorator;
+    private volatile @Nullable Boolean mayHaveDecorator;
 
     private CachedMethod(Source source, Method method, Class<?> target) {
         var all = source.aspect() instanceof CacheAspectSupport spring ? spring.getCacheOperationSource() : null;
@@ -146,7 +150,8 @@ private volatile @Nullable Boolean mayHaveDecorator;
     /** Returns null for the annotations of JSR-107, and during the application's start. */
     @Nullable ChangeInterceptor changeInterceptor() {
         if (changeInterceptor == null && source.aspect() instanceof CacheAspectSupport spring) {
-            changeInterceptor = source.changes().updateAndGet(known -> known != null ? known : ChangeInterceptor.like(spring, source.beans()));
+            changeInterceptor = source.changes()
+                    .updateAndGet(known -> known != null ? known : ChangeInterceptor.like(spring, source.beans()));
         }
         return changeInterceptor;
     }

@@ -1,9 +1,9 @@
 package io.concord.spring;
 
-import java.util.function.Consumer;
 import io.concord.jcache.api.DataAge;
 import io.concord.jcache.api.Outage;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ObjectUtils;

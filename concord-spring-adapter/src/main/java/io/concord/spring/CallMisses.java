@@ -3,7 +3,6 @@ package io.concord.spring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /** The reads of one call that returned no value, and the load that follows them. They tell which of the call's puts are loads. */

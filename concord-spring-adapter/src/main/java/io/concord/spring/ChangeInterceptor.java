@@ -1,30 +1,31 @@
 package io.concord.spring;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Objects;
-import java.util.List;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import org.springframework.cache.interceptor.CacheAspectSupport;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
-import java.util.Map;
-import org.springframework.cache.interceptor.CacheErrorHandler;
-import java.util.regex.Pattern;
-import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.cache.interceptor.CacheOperation;
-import java.util.Collection;
-import org.aopalliance.intercept.MethodInvocation;
-import org.springframework.util.ReflectionUtils;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.cache.interceptor.CachePutOperation;
-import org.springframework.cache.interceptor.CacheOperationSource;
-import org.springframework.cache.interceptor.KeyGenerator;
-import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.cache.interceptor.SimpleKeyGenerator;
-import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.KeyGenerator;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.cache.interceptor.SimpleKeyGenerator;
+import org.springframework.util.ReflectionUtils;
+
 /**
  * Spring's cache interceptor for methods that put or evict. It has the configuration of the application's interceptor, and behaves like
  * it. In addition, it shows each call its {@link LateChange}s, so that the call can make them at its commit.
@@ -36,7 +37,8 @@ final class ChangeInterceptor extends CacheInterceptor {
     private static final Pattern UNREPEATABLE = Pattern.compile(
             "[@&=]|\\+\\+|--|\\bnew\\b|\\b(?!(get|is)[A-Z]\\w*\\(\\)|to(String|LowerCase|UpperCase)\\(\\)|concat\\()\\w+\\s*\\(");
 
-    private static final @Nullable Field INITIALIZED = ReflectionUtils.findField(CacheAspectSupport.class, "initialized");
+    private static final @Nullable Field INITIALIZED =
+            ReflectionUtils.findField(CacheAspectSupport.class, "initialized");
     private static final ThreadLocal<@Nullable List<LateChange>> OF_CALL = new ThreadLocal<>();
 
     private final CacheAspectSupport spring;
@@ -48,7 +50,10 @@ final class ChangeInterceptor extends CacheInterceptor {
 
     /** Returns null while Spring ignores the annotations, as it does before the end of the application's start. */
     static @Nullable ChangeInterceptor like(CacheAspectSupport spring, @Nullable BeanFactory beans) {
-        if (beans == null || INITIALIZED == null || !INITIALIZED.trySetAccessible() || !Objects.equals(ReflectionUtils.getField(INITIALIZED, spring), true)) {
+        if (beans == null
+                || INITIALIZED == null
+                || !INITIALIZED.trySetAccessible()
+                || !Objects.equals(ReflectionUtils.getField(INITIALIZED, spring), true)) {
             return null;
         }
         var own = new ChangeInterceptor(spring);
@@ -94,12 +99,14 @@ final class ChangeInterceptor extends CacheInterceptor {
         var type = AopProxyUtils.ultimateTargetClass(target);
         return operations.stream()
                 .filter(LateChange::followsBody)
-                .<LateChange>map(each -> new Context(getCacheOperationMetadata(each, call.getMethod(), type), call.getArguments(), target))
+                .<LateChange>map(each -> new Context(
+                        getCacheOperationMetadata(each, call.getMethod(), type), call.getArguments(), target))
                 .toList();
     }
 
     @Override
-    protected CacheOperationContext getOperationContext(CacheOperation operation, Method method, @Nullable Object[] arguments, Object target, Class<?> type) {
+    protected CacheOperationContext getOperationContext(
+            CacheOperation operation, Method method, @Nullable Object[] arguments, Object target, Class<?> type) {
         var changes = OF_CALL.get();
         if (changes == null || !LateChange.followsBody(operation)) {
             return super.getOperationContext(operation, method, arguments, target, type);
@@ -146,8 +153,10 @@ final class ChangeInterceptor extends CacheInterceptor {
         public boolean hasSimpleKey() {
             var key = getOperation().getKey();
             return key.isBlank()
-                    ? getOperation().getKeyGenerator().isEmpty() && getKeyGenerator().getClass() == SimpleKeyGenerator.class
-                    : simpleKeys.computeIfAbsent(key, first -> !UNREPEATABLE.matcher(first).find());
+                    ? getOperation().getKeyGenerator().isEmpty()
+                            && getKeyGenerator().getClass() == SimpleKeyGenerator.class
+                    : simpleKeys.computeIfAbsent(
+                            key, first -> !UNREPEATABLE.matcher(first).find());
         }
 
         @Override
@@ -207,9 +216,12 @@ final class ChangeInterceptor extends CacheInterceptor {
                 if (isClear()) {
                     getErrorHandler().handleCacheClearError(failure, cache);
                 } else if (getOperation() instanceof CachePutOperation) {
-                    getErrorHandler().handleCachePutError(failure, cache, Objects.requireNonNullElse(key, SimpleKey.EMPTY), null);
+                    getErrorHandler()
+                            .handleCachePutError(
+                                    failure, cache, Objects.requireNonNullElse(key, SimpleKey.EMPTY), null);
                 } else {
-                    getErrorHandler().handleCacheEvictError(failure, cache, Objects.requireNonNullElse(key, SimpleKey.EMPTY));
+                    getErrorHandler()
+                            .handleCacheEvictError(failure, cache, Objects.requireNonNullElse(key, SimpleKey.EMPTY));
                 }
             }
         }

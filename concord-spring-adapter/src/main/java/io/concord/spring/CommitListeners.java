@@ -1,10 +1,9 @@
 package io.concord.spring;
 
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the running calls of a thread that a transaction within their bodies has begun, or is about to commit. */

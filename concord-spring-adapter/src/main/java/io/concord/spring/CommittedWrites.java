@@ -30,7 +30,10 @@ final class CommittedWrites extends TransactionAwareCacheDecorator {
     private static boolean delays() {
         var transaction = DatabaseWork.transaction();
         var call = MethodCall.current();
-        return transaction != null && !transaction.isEnding() && Transactions.isManagedBySpring() && (call == null || call.run().receiver == null);
+        return transaction != null
+                && !transaction.isEnding()
+                && Transactions.isManagedBySpring()
+                && (call == null || call.run().receiver == null);
     }
 
     @Override

@@ -84,7 +84,7 @@ final class DatabaseWork {
         }
         var start = Transactions.start();
         var session = HAS_JPA ? EntityManagers.oldest() : null;
-var oldest = session == null ? start : DataAge.older(session.nanos, start);
+        var oldest = session == null ? start : DataAge.older(session.nanos, start);
         if (oldest.isEmpty()) {
             DataAge.noteEnd();
         }

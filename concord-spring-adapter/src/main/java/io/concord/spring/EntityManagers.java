@@ -1,11 +1,10 @@
 package io.concord.spring;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.io.Serializable;
 import io.concord.jcache.api.DataAge;
 import jakarta.persistence.EntityManager;
-import java.util.OptionalLong;
+import java.io.Serializable;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
@@ -69,7 +68,7 @@ record EntityManagers(@Nullable Consumer<EntityManager> given) implements Consum
             if (resource instanceof EntityManagerHolder holder) {
                 try {
                     var opened = opened(holder.getEntityManager());
-oldest = oldest == null || opened.nanos - oldest.nanos < 0 ? opened : oldest;
+                    oldest = oldest == null || opened.nanos - oldest.nanos < 0 ? opened : oldest;
                 } catch (IllegalStateException closedOrStateless) {
                     // It has no entities.
                 }
@@ -80,7 +79,7 @@ oldest = oldest == null || opened.nanos - oldest.nanos < 0 ? opened : oldest;
 
     private static Opened opened(EntityManager manager) {
         if (manager.getProperties().get(OPENED) instanceof Opened known) {
-return known;
+            return known;
         }
         var estimated = new Opened(DataAge.ofUnseenStart());
         manager.setProperty(OPENED, estimated);

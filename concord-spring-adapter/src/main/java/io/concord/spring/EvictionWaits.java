@@ -23,7 +23,7 @@ final class EvictionWaits {
     private final List<Runnable> waits = new ArrayList<>();
     private ObservedWait observed = ObservedWait.NONE;
     private boolean mayThrow;
-private boolean isLeftToAdvice;
+    private boolean isLeftToAdvice;
 
     /** Null until the database commits or rolls back, and for a manager that does not report that. */
     private @Nullable Ending ending;

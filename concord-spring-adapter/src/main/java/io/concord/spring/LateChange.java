@@ -1,11 +1,12 @@
 package io.concord.spring;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.cache.interceptor.CacheOperation;
 import java.util.Collection;
 import java.util.function.Consumer;
-import org.springframework.cache.interceptor.CachePutOperation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheEvictOperation;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CachePutOperation;
+
 /** A {@code CachePut} or {@code CacheEvict} that follows the body, in one call. */
 interface LateChange {
     /**
@@ -40,10 +41,12 @@ interface LateChange {
 
     /** Returns false if the values may stay: the eviction has a condition, or a put may have an equal value. */
     default boolean isCertain() {
-        return getOperation() instanceof CacheEvictOperation evict && evict.getCondition().isEmpty();
+        return getOperation() instanceof CacheEvictOperation evict
+                && evict.getCondition().isEmpty();
     }
 
     static boolean followsBody(CacheOperation operation) {
-        return operation instanceof CachePutOperation || (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation());
+        return operation instanceof CachePutOperation
+                || (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation());
     }
 }

@@ -1,7 +1,7 @@
 package io.concord.spring;
 
-import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.CommitSteps;
+import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.CacheTransaction;
@@ -53,7 +53,7 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source, Dat
 
     private final List<MethodCache> alone = List.of(this);
     private final CachedResults stored;
-private final TagResolver resolver;
+    private final TagResolver resolver;
     private final ObservedWait.Registry observations;
     private final @Nullable ToLongBiFunction<Object, Object> weigher;
 
@@ -87,7 +87,7 @@ private final TagResolver resolver;
         }
     }
 
-    private CachedResults followed( DatabaseFollower own) {
+    private CachedResults followed(DatabaseFollower own) {
         var state = stored.localState()
                 .orElseThrow(
                         () -> new IllegalStateException(
@@ -142,8 +142,7 @@ private final TagResolver resolver;
     void expectChange(CacheTransaction transaction, @Nullable Object key, boolean isCertain) {
         try {
             if (settings.awaitWrites() && results.isLocal()) {
-                within(transaction)
-                        .expectChange(key, isCertain);
+                within(transaction).expectChange(key, isCertain);
             }
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "a change was not announced; the change itself will report the reason", e);

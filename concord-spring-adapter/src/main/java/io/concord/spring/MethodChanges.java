@@ -1,21 +1,22 @@
 package io.concord.spring;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.function.Consumer;
-import org.springframework.cache.interceptor.CacheInterceptor;
-import org.jspecify.annotations.Nullable;
-import org.aopalliance.intercept.MethodInterceptor;
-import java.util.concurrent.CompletableFuture;
 import io.concord.cache.internal.ChangedCaches;
-import java.util.function.Function;
-import java.util.ArrayList;
-import org.aopalliance.intercept.MethodInvocation;
 import io.concord.jcache.api.CacheTransaction;
-import java.util.concurrent.CompletionStage;
-import java.util.HashSet;
-import org.springframework.cache.interceptor.CacheEvictOperation;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.interceptor.CacheEvictOperation;
+import org.springframework.cache.interceptor.CacheInterceptor;
+
 /** The puts and evictions of one call, as a transaction within its body needs them. */
 final class MethodChanges {
     /** The call of the method. */
@@ -36,7 +37,11 @@ final class MethodChanges {
      * @param key null for all keys
      * @param failed passes a failure to the application's error handler
      */
-    record Change(MethodCache cache, @Nullable Object key, Function<CacheTransaction, CompletionStage<?>> start, Consumer<RuntimeException> failed) {}
+    record Change(
+            MethodCache cache,
+            @Nullable Object key,
+            Function<CacheTransaction, CompletionStage<?>> start,
+            Consumer<RuntimeException> failed) {}
 
     final Call call;
     final CachedMethod method;
@@ -76,7 +81,8 @@ final class MethodChanges {
     }
 
     boolean isEmptyAfterBody() {
-        return call.caches().isEmpty() || (!method.operations.isEmpty() && method.operations.stream().noneMatch(LateChange::followsBody));
+        return call.caches().isEmpty()
+                || (!method.operations.isEmpty() && method.operations.stream().noneMatch(LateChange::followsBody));
     }
 
     /** Is empty for the annotations of JSR-107. */
@@ -151,7 +157,9 @@ final class MethodChanges {
         if (method.operations.isEmpty()) {
             repeatInterceptor(refuse);
         } else if (result == null) {
-            late().stream().filter(change -> !hasUnknownKeys() && cachesOf(change).anyMatch(MethodCache::failsChangesInOutage)).forEach(change -> change.report(outage));
+            late().stream()
+                    .filter(change -> !hasUnknownKeys() && cachesOf(change).anyMatch(MethodCache::failsChangesInOutage))
+                    .forEach(change -> change.report(outage));
         } else {
             late().forEach(change -> call.redirect(refuse, () -> fail(change, result, outage)));
         }

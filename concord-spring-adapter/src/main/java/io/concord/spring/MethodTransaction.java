@@ -1,19 +1,20 @@
 package io.concord.spring;
 
+import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.CacheTransaction.Outcome;
+import io.concord.jcache.api.Outage;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
-import java.util.ArrayList;
-import io.concord.jcache.api.Outage;
-import java.util.concurrent.CompletionStage;
 import org.springframework.util.ObjectUtils;
-import org.aopalliance.intercept.MethodInvocation;
-import io.concord.jcache.api.CacheTransaction;
-import java.util.concurrent.TimeUnit;
-import org.springframework.aop.support.AopUtils;
-import io.concord.jcache.api.CacheTransaction.Outcome;
+
 /**
  * Gives the changes of a method to the method's own transaction. By default, Spring's cache advice is the outer one, and would make them after
  * that transaction and its callbacks. Here they are announced before the commit, and evaluated right after it, because a flush can still change
@@ -93,7 +94,9 @@ final class MethodTransaction implements CommitListeners.Listener {
 
     private static LateChange.@Nullable Result completeResult(@Nullable Object returned) {
         if (returned instanceof CompletableFuture<?> future) {
-            return future.isDone() && !future.isCompletedExceptionally() ? new LateChange.Result(future, future.join(), true) : null;
+            return future.isDone() && !future.isCompletedExceptionally()
+                    ? new LateChange.Result(future, future.join(), true)
+                    : null;
         }
         return returned != null && CachedMethod.HAS_REACTOR && CachedMethod.isPublisher(returned)
                 ? null
@@ -106,14 +109,20 @@ final class MethodTransaction implements CommitListeners.Listener {
         var name = TransactionSynchronizationManager.getCurrentTransactionName();
         var method = changes.call.getMethod();
         var target = changes.call.getThis();
-        if (own == null && !isInBody && name != null && target != null
-                && (AopUtils.isAopProxy(target) ? name.endsWith("." + method.getName()) : name.equals(ClassUtils.getQualifiedMethodName(method, AopUtils.getTargetClass(target))))) {
+        if (own == null
+                && !isInBody
+                && name != null
+                && target != null
+                && (AopUtils.isAopProxy(target)
+                        ? name.endsWith("." + method.getName())
+                        : name.equals(ClassUtils.getQualifiedMethodName(method, AopUtils.getTargetClass(target))))) {
             join();
         }
     }
 
     private void join() {
-        if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || changes.call.caches().isEmpty()) {
+        if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                || changes.call.caches().isEmpty()) {
             return;
         }
         var joined = Transactions.ofThread();
@@ -191,7 +200,8 @@ final class MethodTransaction implements CommitListeners.Listener {
         } else if (joinsChangeSet()) {
             changes.make(known, change -> add(ending.changes(), change), failures::add);
         } else if (ending.changes().size() > 0 || ending.hasApplicationCallbacks()) {
-            changes.call.redirect(null, () -> Transactions.withNewCallbacks(() -> changes.make(known, null, failures::add)));
+            changes.call.redirect(
+                    null, () -> Transactions.withNewCallbacks(() -> changes.make(known, null, failures::add)));
         }
     }
 

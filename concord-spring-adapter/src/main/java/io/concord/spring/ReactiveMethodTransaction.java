@@ -1,15 +1,16 @@
 package io.concord.spring;
 
-import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
-import org.springframework.core.ReactiveAdapterRegistry;
-import reactor.core.publisher.Mono;
 import io.concord.jcache.api.CacheTransaction;
+import io.concord.jcache.api.Outage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.ArrayList;
-import io.concord.jcache.api.Outage;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.CollectionUtils;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 /** Like {@link MethodTransaction}, for one subscription with a reactive transaction. Loaded only if spring-tx and Reactor are present. */
 final class ReactiveMethodTransaction implements ReactiveTransactions.Owner {
     private final MethodChanges changes;
@@ -24,16 +25,25 @@ final class ReactiveMethodTransaction implements ReactiveTransactions.Owner {
 
     /** Converts the result of a body, which a reactive transaction is about to subscribe to. */
     static @Nullable Object around(@Nullable Object returned, MethodChanges changes) {
-        var adapter = returned == null ? null : ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned.getClass());
-        if (adapter == null || returned instanceof CompletionStage || changes.call.caches().isEmpty()) {
+        var adapter = returned == null
+                ? null
+                : ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned.getClass());
+        if (adapter == null
+                || returned instanceof CompletionStage
+                || changes.call.caches().isEmpty()) {
             return returned;
         }
         changes.reset();
         var own = new ReactiveMethodTransaction(changes);
         var elements = new ArrayList<Object>();
         var body = Flux.from(adapter.toPublisher(returned));
-        var watched = changes.isEmptyAfterBody() ? body : body.doOnNext(elements::add).doOnComplete(() ->
-                own.result = new LateChange.Result(returned, adapter.isMultiValue() ? elements : CollectionUtils.firstElement(elements), true));
+        var watched = changes.isEmptyAfterBody()
+                ? body
+                : body.doOnNext(elements::add)
+                        .doOnComplete(() -> own.result = new LateChange.Result(
+                                returned,
+                                adapter.isMultiValue() ? elements : CollectionUtils.firstElement(elements),
+                                true));
         var joined = ReactiveTransactions.own(changes.call.ownChanges(), own).thenMany(watched);
         return adapter.fromPublisher(adapter.isMultiValue() ? joined : joined.singleOrEmpty());
     }
@@ -50,7 +60,9 @@ final class ReactiveMethodTransaction implements ReactiveTransactions.Owner {
         return ReactiveTransactions.after(changes.whenReachable())
                 .then(Mono.defer(() -> {
                     changes.plan(transaction, false);
-                    return changes.needsCluster() ? ReactiveTransactions.after(MethodChanges.announceOrFail(transaction)) : Mono.empty();
+                    return changes.needsCluster()
+                            ? ReactiveTransactions.after(MethodChanges.announceOrFail(transaction))
+                            : Mono.empty();
                 }))
                 .onErrorResume(RuntimeException.class, failure -> {
                     if (Outage.isTemporary(failure)) {

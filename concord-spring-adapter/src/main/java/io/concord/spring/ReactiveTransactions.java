@@ -1,17 +1,15 @@
 package io.concord.spring;
 
-import java.util.LinkedHashSet;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Collections;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import org.springframework.core.Ordered;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
@@ -36,7 +34,7 @@ final class ReactiveTransactions implements TransactionSynchronization, Ordered 
     private final CacheTransaction all = new CacheTransaction();
     private final long beganNanos;
     private final boolean isReadOnly;
-private volatile @Nullable Owner owner;
+    private volatile @Nullable Owner owner;
 
     private ReactiveTransactions(long beganNanos, boolean isReadOnly) {
         this.isReadOnly = isReadOnly;

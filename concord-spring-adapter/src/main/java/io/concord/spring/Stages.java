@@ -1,10 +1,8 @@
 package io.concord.spring;
 
-import io.concord.jcache.api.IndeterminateException;
 import io.concord.spi.Failures;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 
 /** Helpers for the client's stages. Stages that depend on others wrap their failures. */
 final class Stages {

@@ -1,15 +1,16 @@
 package io.concord.spring;
 
-import org.jspecify.annotations.Nullable;
 import java.lang.reflect.AccessibleObject;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
-import org.springframework.util.ReflectionUtils;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ReflectiveMethodInvocation;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.util.ReflectionUtils;
+
 /**
  * Lets a call see its body from inside the method's transaction. All advice keeps its order. Spring has no public way to that place, so this
  * class reads the position of a call in its chain of interceptors. Loaded only if spring-tx is present.

@@ -1,20 +1,22 @@
 package io.concord.spring;
 
-import org.springframework.transaction.NoTransactionException;
-import java.util.function.Consumer;
-import java.util.concurrent.CompletionStage;
-import java.util.Set;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import io.concord.cache.internal.ChangedCaches;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
+import io.concord.spring.internal.Rollbacks;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -87,7 +89,9 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     /** Returns whether the thread's innermost transaction advice has begun the thread's transaction. */
     static boolean isNewOfAdvice() {
         try {
-            return TransactionAspectSupport.currentTransactionStatus() instanceof DefaultTransactionStatus status && status.isNewTransaction() && status.isNewSynchronization();
+            return TransactionAspectSupport.currentTransactionStatus() instanceof DefaultTransactionStatus status
+                    && status.isNewTransaction()
+                    && status.isNewSynchronization();
         } catch (NoTransactionException e) {
             return false;
         }
@@ -101,7 +105,9 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
 
     /** Returns whether code of the application follows the commit that has just succeeded. */
     boolean hasApplicationCallbacks() {
-        return waits.hasApplicationListeners() || (isManagedBySpring() && ApplicationCallbacks.anyIn(TransactionSynchronizationManager.getSynchronizations()));
+        return waits.hasApplicationListeners()
+                || (isManagedBySpring()
+                        && ApplicationCallbacks.anyIn(TransactionSynchronizationManager.getSynchronizations()));
     }
 
     /** Runs a step after a commit, and reports the commit to the callbacks that it registers. Spring would skip them. */
@@ -121,6 +127,12 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
                 && status.isNewTransaction()
                 && status.isNewSynchronization()) {
             current.waits.beforeEnd(manager, status, commits);
+            if (!commits
+                    && current.isReported
+                    && current.changes != null
+                    && current.changes.changes() instanceof ChangedCaches changed) {
+                Rollbacks.ifNothingWritten(changed::keepLoads);
+            }
         }
     }
 
@@ -288,6 +300,7 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
     @Override
     public void afterCompletion(int status) {
         completing = true;
+        Rollbacks.ifNothingWritten(null);
         try {
             if (!commitReported) {
                 end(changes, status);

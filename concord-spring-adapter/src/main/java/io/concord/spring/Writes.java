@@ -38,11 +38,15 @@ record Writes(
      *
      * @param key null for all keys
      */
-    record Write(@Nullable MethodCall call, Kind kind, @Nullable Object key, Function<CachedResults, CompletionStage<?>> start) {
-boolean isLoad() {
-return kind == Kind.LOAD;
-}
-}
+    record Write(
+            @Nullable MethodCall call,
+            Kind kind,
+            @Nullable Object key,
+            Function<CachedResults, CompletionStage<?>> start) {
+        boolean isLoad() {
+            return kind == Kind.LOAD;
+        }
+    }
 
     private interface Store {
         CompletionStage<?> into(CachedResults results, Object key, Object value);

@@ -1,29 +1,32 @@
 package io.concord.spring;
 
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.concord.jcache.api.Outage;
-import org.springframework.cache.annotation.CachePut;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.io.IOException;
-import org.reactivestreams.Publisher;
-import org.springframework.cache.annotation.Cacheable;
-import org.springframework.transaction.annotation.Transactional;
-import reactor.core.publisher.Mono;
-import java.util.function.BiFunction;
-import reactor.core.publisher.Flux;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.springframework.cache.annotation.CacheEvict;
-import java.util.concurrent.atomic.AtomicBoolean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.concord.jcache.api.Outage;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.Test;
+import org.reactivestreams.Publisher;
 import org.springframework.cache.annotation.CacheConfig;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 /** Tests that the changes at a method's commit mean the same as those that Spring makes after the method. */
 class ChangesAtCommitTest extends TransactionalShops {
-    private final LocalInstances.Instance instance = start(instances.store.endpoint(), 30_000, settings(), More.class, Reactive.class, NoReactiveResources.class);
+    private final LocalInstances.Instance instance = start(
+            instances.store.endpoint(), 30_000, settings(), More.class, Reactive.class, NoReactiveResources.class);
     private final More more = instance.beans().getBean(More.class);
     private final Reactive reactive = instance.beans().getBean(Reactive.class);
 
@@ -148,7 +151,8 @@ class ChangesAtCommitTest extends TransactionalShops {
     void a_checked_exception_commits_and_evicts() {
         everywhere(1);
 
-        assertThatThrownBy(() -> more.refuse(new Change(1), () -> rows.write(1, 2))).hasMessage("refused");
+        assertThatThrownBy(() -> more.refuse(new Change(1), () -> rows.write(1, 2)))
+                .hasMessage("refused");
 
         assertThat(everywhere(1)).containsOnly(2);
     }
@@ -158,9 +162,10 @@ class ChangesAtCommitTest extends TransactionalShops {
         var seen = everywhere(1);
 
         more.evictWithFuture(1, () -> {
-            rows.write(1, 2);
-            afterCommit(() -> seen.addAll(everywhere(1)));
-        }).join();
+                    rows.write(1, 2);
+                    afterCommit(() -> seen.addAll(everywhere(1)));
+                })
+                .join();
 
         assertThat(seen).containsExactly(1, 1, 2, 2);
     }
@@ -169,7 +174,8 @@ class ChangesAtCommitTest extends TransactionalShops {
     void a_wrong_key_fails_as_in_spring_after_the_commit_and_its_listeners() {
         var hasRun = new AtomicBoolean();
 
-        assertThatThrownBy(() -> more.evictNull(() -> afterCommit(() -> hasRun.set(true)))).hasMessageContaining("Null key");
+        assertThatThrownBy(() -> more.evictNull(() -> afterCommit(() -> hasRun.set(true))))
+                .hasMessageContaining("Null key");
 
         assertThat(hasRun).isTrue();
     }
@@ -187,9 +193,10 @@ class ChangesAtCommitTest extends TransactionalShops {
         try (var log = new LogLines("io.concord.cache.ResultState")) {
             for (int id : List.of(1, 2)) {
                 assertThatThrownBy(() -> here.evict(0, () -> {
-                    here.price(id);
-                    FAILURE.run();
-                })).hasMessage("failed");
+                            here.price(id);
+                            FAILURE.run();
+                        }))
+                        .hasMessage("failed");
             }
 
             assertThat(log.lines()).singleElement().asString().contains("'prices'", "readOnly = true");
@@ -198,16 +205,20 @@ class ChangesAtCommitTest extends TransactionalShops {
 
     @Test
     void a_reactive_change_precedes_the_listeners_and_outlasts_a_racing_reader() {
-        var changes = List.<BiFunction<Integer, Mono<?>, Publisher<?>>>of(reactive::evict, reactive::evictAfterAll, reactive::evictFirst, reactive::put);
+        var changes = List.<BiFunction<Integer, Mono<?>, Publisher<?>>>of(
+                reactive::evict, reactive::evictAfterAll, reactive::evictFirst, reactive::put);
         for (var change : changes) {
             int id = changes.indexOf(change);
             var seen = new CopyOnWriteArrayList<Integer>();
-            var body = Mono.fromRunnable(() -> seen.add(there.priceOfSnapshot(id, 1))).then(onCommit(() -> seen.add(there.priceOfSnapshot(id, 2))));
+            var body = Mono.fromRunnable(() -> seen.add(there.priceOfSnapshot(id, 1)))
+                    .then(onCommit(() -> seen.add(there.priceOfSnapshot(id, 2))));
 
             Flux.from(change.apply(id, body)).blockLast();
 
             assertThat(seen).as("change " + id).containsExactly(1, 2);
-            assertThat(there.priceOfSnapshot(id, 3)).as("the listener's load " + id).isEqualTo(2);
+            assertThat(there.priceOfSnapshot(id, 3))
+                    .as("the listener's load " + id)
+                    .isEqualTo(2);
         }
         assertThat(instance.cache("prices").get(3, Integer.class)).isEqualTo(2);
     }
@@ -224,11 +235,21 @@ class ChangesAtCommitTest extends TransactionalShops {
     @Test
     void with_fail_and_no_cluster_only_a_change_that_is_due_rolls_back() throws IOException {
         try (var network = new Network(instances.store.endpoint())) {
-            var cutOff = start(network.endpoint(), 300, settings().withOnUnavailable(Fallback.FAIL), More.class, Reactive.class, NoReactiveResources.class).beans();
+            var cutOff = start(
+                            network.endpoint(),
+                            300,
+                            settings().withOnUnavailable(Fallback.FAIL),
+                            More.class,
+                            Reactive.class,
+                            NoReactiveResources.class)
+                    .beans();
             var hasCommitted = new AtomicBoolean();
             network.set(Network.State.REFUSING);
 
-            assertThatThrownBy(() -> cutOff.getBean(Reactive.class).evict(1, onCommit(() -> hasCommitted.set(true))).block()).matches(Outage::isUnavailable);
+            assertThatThrownBy(() -> cutOff.getBean(Reactive.class)
+                            .evict(1, onCommit(() -> hasCommitted.set(true)))
+                            .block())
+                    .matches(Outage::isUnavailable);
             cutOff.getBean(More.class).evictIfPositive(0, () -> rows.write(0, 2));
 
             assertThat(hasCommitted).isFalse();

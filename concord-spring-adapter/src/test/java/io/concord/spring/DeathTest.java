@@ -150,10 +150,11 @@ class DeathTest {
             load(shop, 0);
         }
 
+        /** Dies between the announcement and the eviction. */
         void commitAndDie() {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
-                public void afterCommit() {
+                public void beforeCompletion() {
                     isDead.set(true);
                 }
             });

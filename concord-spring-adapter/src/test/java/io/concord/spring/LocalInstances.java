@@ -1,6 +1,5 @@
 package io.concord.spring;
 
-import java.util.function.Consumer;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.Values;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
@@ -53,7 +53,11 @@ final class LocalInstances implements AutoCloseable {
         });
     }
 
-    Instance startWith(String endpoint, int timeoutMillis, UnaryOperator<ConcordCacheManagerBuilder> settings, Consumer<AnnotationConfigApplicationContext> beans) {
+    Instance startWith(
+            String endpoint,
+            int timeoutMillis,
+            UnaryOperator<ConcordCacheManagerBuilder> settings,
+            Consumer<AnnotationConfigApplicationContext> beans) {
         var properties = new Properties();
         properties.setProperty("concord.client.endpoints", endpoint);
         properties.setProperty("concord.client.token", store.token());

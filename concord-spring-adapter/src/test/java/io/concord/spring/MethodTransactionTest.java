@@ -1,13 +1,15 @@
 package io.concord.spring;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import io.concord.jcache.api.Outage;
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.concord.jcache.api.Outage;
+import java.io.IOException;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /** Tests the promises of the guides on transactions and evictions, for a method that has {@code Transactional} and a cache annotation. */
 @ParameterizedClass
 @EnumSource

@@ -9,16 +9,16 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.annotation.CacheEvict;
-import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The leader must not take an instance that has stopped in order for a dead writer. */
 @Tag("wide")
 class OrderlyStopTest {
     static class Shop {
-        @Transactional
         @CacheEvict(cacheNames = "prices", key = "#p0")
-        public CompletableFuture<String> reprice(int id) throws IOException {
-            throw new IOException("a checked exception commits the transaction");
+        public CompletableFuture<String> reprice(int id, TransactionTemplate transactions) throws IOException {
+            transactions.executeWithoutResult(status -> {});
+            throw new IOException("fails after its commit");
         }
     }
 
@@ -36,7 +36,7 @@ class OrderlyStopTest {
             prices.get(7, () -> "tea");
 
             assertThatIOException()
-                    .isThrownBy(() -> writer.beans().getBean(Shop.class).reprice(7));
+                    .isThrownBy(() -> writer.beans().getBean(Shop.class).reprice(7, writer.transactions()));
             writer.manager().destroy();
 
             await().during(Duration.ofSeconds(4)).until(() -> prices.get(7) != null);

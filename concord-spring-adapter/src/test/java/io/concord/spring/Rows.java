@@ -1,14 +1,15 @@
 package io.concord.spring;
 
-import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Objects;
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+
 /** A table of prices with transactions. Each row begins as 1. A thread sees the committed rows and its own changes. */
 final class Rows {
     private final Map<Integer, Integer> committed = new ConcurrentHashMap<>();

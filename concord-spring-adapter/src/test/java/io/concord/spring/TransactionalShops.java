@@ -1,32 +1,33 @@
 package io.concord.spring;
 
-import org.aopalliance.intercept.MethodInvocation;
-import java.util.Arrays;
-import java.util.List;
-import org.springframework.cache.annotation.CachePut;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.CompletableFuture;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.springframework.transaction.annotation.EnableTransactionManagement;
-import org.springframework.cache.annotation.Cacheable;
-import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.transaction.annotation.Transactional;
-import java.util.function.BiConsumer;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.function.Consumer;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.cache.annotation.CacheEvict;
-import org.springframework.cache.annotation.EnableCaching;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import org.springframework.cache.support.CompositeCacheManager;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.junit.jupiter.api.AfterEach;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheConfig;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.support.CompositeCacheManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
 /** Two instances of a shop whose methods have {@code Transactional} and a cache annotation. The cache advice is the outer one. */
 abstract class TransactionalShops {
     static final Runnable NOTHING = () -> {};
@@ -128,19 +129,29 @@ abstract class TransactionalShops {
     }
 
     final LocalInstances.Instance start(String endpoint, int timeoutMillis, CacheSettings settings, Class<?>... beans) {
-        var instance = instances.startWith(endpoint, timeoutMillis, builder -> builder.cacheDefaults(settings), context -> {
-            context.registerBean("table", Rows.class, () -> rows);
-            context.registerBean("rows", Rows.Manager.class, () -> rows.new Manager());
-            context.register(Advice.class, Shop.class);
-            Arrays.stream(beans).forEach(context::register);
-            if (form == Form.DECORATED) {
-                context.registerBean("wrapper", CacheManager.class, () -> new CompositeCacheManager(context.getBean(ConcordCacheManager.class)), bean -> bean.setPrimary(true));
-            } else if (form == Form.ADVICE_BETWEEN) {
-                var between = new DefaultPointcutAdvisor(AnnotationMatchingPointcut.forMethodAnnotation(Transactional.class), (MethodInterceptor) MethodInvocation::proceed);
-                between.setOrder(2);
-                context.registerBean(DefaultPointcutAdvisor.class, () -> between, bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
-            }
-        });
+        var instance =
+                instances.startWith(endpoint, timeoutMillis, builder -> builder.cacheDefaults(settings), context -> {
+                    context.registerBean("table", Rows.class, () -> rows);
+                    context.registerBean("rows", Rows.Manager.class, () -> rows.new Manager());
+                    context.register(Advice.class, Shop.class);
+                    Arrays.stream(beans).forEach(context::register);
+                    if (form == Form.DECORATED) {
+                        context.registerBean(
+                                "wrapper",
+                                CacheManager.class,
+                                () -> new CompositeCacheManager(context.getBean(ConcordCacheManager.class)),
+                                bean -> bean.setPrimary(true));
+                    } else if (form == Form.ADVICE_BETWEEN) {
+                        var between = new DefaultPointcutAdvisor(
+                                AnnotationMatchingPointcut.forMethodAnnotation(Transactional.class),
+                                (MethodInterceptor) MethodInvocation::proceed);
+                        between.setOrder(2);
+                        context.registerBean(
+                                DefaultPointcutAdvisor.class,
+                                () -> between,
+                                bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
+                    }
+                });
         instance.cache("prices");
         return instance;
     }
@@ -152,7 +163,8 @@ abstract class TransactionalShops {
     /** Calls a method in the form of the test. */
     final void call(Runnable method) {
         if (form == Form.NESTED) {
-            new TransactionTemplate(writer.beans().getBean(Rows.Manager.class)).executeWithoutResult(status -> method.run());
+            new TransactionTemplate(writer.beans().getBean(Rows.Manager.class))
+                    .executeWithoutResult(status -> method.run());
         } else {
             method.run();
         }
@@ -160,11 +172,14 @@ abstract class TransactionalShops {
 
     /** Gives a test each way to change a cached price from 1 to 2. A change takes the rest of its method's body. */
     final void forEachChange(BiConsumer<Integer, Consumer<Runnable>> test) {
-        var changes = List.<BiConsumer<Integer, Runnable>>of(here::evict, here::evictFirst, here::evictByResult, here::clear, (id, rest) -> here.put(id, 2, rest));
+        var changes = List.<BiConsumer<Integer, Runnable>>of(
+                here::evict, here::evictFirst, here::evictByResult, here::clear, (id, rest) -> here.put(id, 2, rest));
         for (var change : changes) {
             int id = 1 + changes.indexOf(change);
             assertThat(everywhere(id)).containsOnly(1);
-            assertThatCode(() -> test.accept(id, rest -> call(() -> change.accept(id, rest)))).as("change " + id).doesNotThrowAnyException();
+            assertThatCode(() -> test.accept(id, rest -> call(() -> change.accept(id, rest))))
+                    .as("change " + id)
+                    .doesNotThrowAnyException();
         }
     }
 

@@ -105,6 +105,8 @@ public abstract class CdiContract {
             rolled-back-put         | begin&put=2&get=3&rollback&get=1        | [2, 1]
             rolled-back-load        | begin&get=2&rollback&get=1              | [2, 1]
             marked-for-rollback     | begin&doom&put=2&get=3&rollback&get=1   | [3, 1]
+            read-by-an-observer     | get=1&change=2&get=3                    | [1, 2, 2]
+            removed-before-the-body | get=1&remove-first=1&get=2              | [1, 1, 2]
             """)
     void a_transaction_leaves_no_wrong_value(String item, String steps, String read) throws Exception {
         assertThat(get("/catalog/" + item + "?" + steps)).isEqualTo(read);

@@ -352,7 +352,10 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     /** Returns the caches with loads, unless a change suggests that the transaction has written. */
     private synchronized List<ResultState> cachesOfMereLoads() {
         return changes.isEmpty()
-                ? Stream.concat(filled.stream(), filledLocally.stream()).map(Target::cache).distinct().toList()
+                ? Stream.concat(filled.stream(), filledLocally.stream())
+                        .map(Target::cache)
+                        .distinct()
+                        .toList()
                 : List.of();
     }
 

@@ -107,7 +107,7 @@ final class Delivery {
             for (var change : changes) {
                 change.stampAfter = change.cache.store.stamp();
                 Stages.complete(change.first, false, failure);
-}
+            }
         });
     }
 

@@ -1,7 +1,7 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.CacheChange.AfterRollback;
+import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.store.ResultStore.FillResult;
 import io.concord.cache.store.ResultStore.Held;
@@ -71,7 +71,8 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
 
     /** Completes with null if neither the transaction nor the session has a valid value of its own. */
     CompletionStage<@Nullable Object> readOwn(ChangeSet.Own own, EntrySlot slot) {
-        var load = own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
+        var load =
+                own.load() != null || own.isChanged() ? own.load() : SessionLoads.find(sessions.session(), cache, slot);
         if (own.isChanged() && own.put() == null && load == null) {
             // The answer brings the stamp that the private load needs.
             return cache.read(slot, () -> slot.read().thenApply(ignored -> new ReadResult(null, LoadOwner.UNDECIDED)))

@@ -1,6 +1,5 @@
 package io.concord.cache;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.concord.cache.internal.OutagePolicy;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.ResultStore;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 public final class ResultState implements OwnWrites {
     private static final System.Logger LOG = System.getLogger(ResultState.class.getName());
- private static final int DETACHED_MAX = 64;
+    private static final int DETACHED_MAX = 64;
     private static final int UNSTORED_MAX = 1_024;
 
     final ResultStore store;
@@ -59,7 +59,7 @@ public final class ResultState implements OwnWrites {
     private final PendingWrites storing = new PendingWrites(new AtomicInteger());
 
     private final Semaphore detached = new Semaphore(DETACHED_MAX);
- private final AtomicBoolean hasExplainedDroppedLoads = new AtomicBoolean();
+    private final AtomicBoolean hasExplainedDroppedLoads = new AtomicBoolean();
 
     ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries) {
         this(store, policy, evictionRetries, WaitLimit.forCluster(), EnumSet.allOf(Safeguard.class));

@@ -1,8 +1,7 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.CommitSteps;
-import java.util.function.Consumer;
+import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.LeaseWait;
 import io.concord.cache.internal.LocalHits;
 import io.concord.cache.operation.ClusterEntries;
@@ -33,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -183,8 +183,11 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
 
     private Object loadAfterMiss(Object key, Supplier<Object> loader) {
         var values = values();
-        boolean needsNoWait =
-                isLocal() && state().store.isLeased() && state().isApplied() && !ResultCall.hasPrivateState(call) && !hasSessionLoads();
+        boolean needsNoWait = isLocal()
+                && state().store.isLeased()
+                && state().isApplied()
+                && !ResultCall.hasPrivateState(call)
+                && !hasSessionLoads();
         var loaded = needsNoWait
                 ? cache.loads().loadAlone(call, values.slot(key, steps(), call), () -> timed(loader))
                 : null;
@@ -325,7 +328,9 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
     public CompletionStage<?> whenReachable() {
         var store = state().store;
         return store.whenRouted()
-                .thenCompose(routed -> store.relay() != null ? Stages.DONE : entries().stamps().fetch().thenApply(answered -> true))
+                .thenCompose(routed -> store.relay() != null
+                        ? Stages.DONE
+                        : entries().stamps().fetch().thenApply(answered -> true))
                 .whenComplete((done, failure) -> state().outage.note(failure));
     }
 

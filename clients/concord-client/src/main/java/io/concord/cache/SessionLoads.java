@@ -1,9 +1,10 @@
 package io.concord.cache;
 
-import org.jspecify.annotations.Nullable;
-import io.concord.jcache.api.CacheTransaction;
-import io.concord.cache.store.ResultStore.EntrySlot;
 import io.concord.cache.internal.DatabaseSession;
+import io.concord.cache.store.ResultStore.EntrySlot;
+import io.concord.jcache.api.CacheTransaction;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the loads that a cache has refused because their {@link DatabaseSession} is older than the last change of their key. Only that session
  * gets them: its next load would read the same entities.
@@ -22,13 +23,19 @@ final class SessionLoads {
     }
 
     /** The snapshot of a transaction ends before the session does, so a load within a transaction is as old as that. */
-    static void keep(DatabaseSession session, ResultState cache, EntrySlot slot, ChangeSet.Load load, @Nullable CacheTransaction transaction) {
+    static void keep(
+            DatabaseSession session,
+            ResultState cache,
+            EntrySlot slot,
+            ChangeSet.Load load,
+            @Nullable CacheTransaction transaction) {
         var start = session.transactionStart();
         long stamp = start.isEmpty() ? load.stamp() : Math.min(load.stamp(), cache.store.stampAt(start.getAsLong()));
         if (session.attributes().size() >= LOADS_MAX) {
             session.attributes().clear();
         }
-        session.attributes().put(new Name(cache, slot.identity()), new Kept(new ChangeSet.Load(load.value(), stamp), transaction));
+        session.attributes()
+                .put(new Name(cache, slot.identity()), new Kept(new ChangeSet.Load(load.value(), stamp), transaction));
     }
 
     /** The caller must still check the stamp of the result. */

@@ -1,7 +1,9 @@
 package io.concord.cdi;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.concord.jcache.api.Outage;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Singleton;
 import jakarta.transaction.Status;
@@ -140,6 +142,43 @@ class TransactionsTest {
 
             assertThat(prices.price(id, "second")).isEqualTo("first");
         });
+    }
+
+    @Test
+    void an_interrupted_thread_evicts_and_stays_interrupted() {
+        run((prices, jta) -> {
+            prices.price(id, "old");
+
+            Thread.currentThread().interrupt();
+            try {
+                jta.commit(() -> prices.evict(id));
+            } finally {
+                assertThat(Thread.interrupted()).isTrue();
+            }
+
+            assertThat(prices.price(id, "new")).isEqualTo("new");
+        });
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void with_fail_an_outage_stops_the_commit() {
+        var settings = Map.of(
+                "concord.client.values",
+                values,
+                "concord.client.on-unavailable",
+                "fail",
+                "concord.client.timeout-millis",
+                "1000");
+        try (var application = Applications.start(settings, Prices.class, Registry.class);
+                var outage = Applications.STORE.makeUnavailable()) {
+            var prices = application.select(Prices.class).get();
+            var jta = application.select(Registry.class).get();
+
+            assertThatThrownBy(() -> jta.commit(() -> prices.evict(id))).matches(Outage::isUnavailable);
+
+            assertThat(jta.getTransactionStatus()).as("not committed").isEqualTo(Status.STATUS_ACTIVE);
+        }
     }
 
     @Test

@@ -116,6 +116,18 @@ final class HibernateSessions implements Sessions {
     }
 
     @Override
+    public boolean hasAnyUnflushed() {
+        try {
+            return open().stream()
+                    .anyMatch(session -> !new Unflushed(session, mapping, query -> true)
+                            .find(entitiesOf(session))
+                            .isEmpty());
+        } catch (RuntimeException brokenByAnEarlierFailure) {
+            return true;
+        }
+    }
+
+    @Override
     public Consumer<Recording> begin() {
         // The persisters of the entities and of the loaded collections, each with the name of its entity.
         var contents = new HashMap<Object, String>();

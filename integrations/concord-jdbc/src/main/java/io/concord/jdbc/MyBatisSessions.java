@@ -45,4 +45,9 @@ record MyBatisSessions(Sessions others) implements Sessions {
     public boolean hasUnflushed(Set<String> tables) {
         return others.hasUnflushed(tables);
     }
+
+    @Override
+    public boolean hasAnyUnflushed() {
+        return others.hasAnyUnflushed();
+    }
 }

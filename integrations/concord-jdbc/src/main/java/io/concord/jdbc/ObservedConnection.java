@@ -1,6 +1,7 @@
 package io.concord.jdbc;
 
 import io.concord.cache.internal.sql.Words.Trait;
+import io.concord.spring.internal.Rollbacks;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 
 /**
  * Watches one borrowed connection. It gives the statements to the running load, and evicts the changed tables around each commit. A
@@ -33,6 +35,9 @@ final class ObservedConnection {
 
     private boolean isReadOnly;
 
+    /** Whether a statement of the transaction may have changed any table, followed or not. */
+    private boolean mayHaveWritten;
+
     /** Null until a statement needs it. */
     private Replicas.@Nullable Role role;
 
@@ -56,6 +61,7 @@ final class ObservedConnection {
         for (var sql : statements) {
             var effect = follower.database.effectOf(sql);
             isUnsure |= effect.has(Trait.BEGINS);
+            mayHaveWritten |= effect.mayWrite() || follower.database.hasOldCatalog() || !follower.database.isKnown();
             mayCommit |= effect.has(Trait.MAY_COMMIT);
             writes |= !effect.writes().isEmpty() || !effect.unlistedWrites().isEmpty();
             unlisted = union(unlisted, effect.unlistedWrites());
@@ -146,7 +152,7 @@ final class ObservedConnection {
             case "setAutoCommit" -> Boolean.TRUE.equals(argument) ? commit(call, true) : call.run();
             // H2 commits when the isolation is set.
             case "setTransactionIsolation" -> commit(call, false);
-            case "rollback" -> argument == null ? endWithoutCommit(call) : call.run();
+            case "rollback" -> argument == null ? rollBack(call) : call.run();
             case "close", "abort" -> {
                 if (isUnsure && !isOpen()) {
                     sources.lateCommits.expect(uncommitted.tables, unlisted);
@@ -197,6 +203,16 @@ final class ObservedConnection {
         }
     }
 
+    /** A cached entity can have changes that no statement has shown. A second connection can have written, too. */
+    private @Nullable Object rollBack(Call call) throws Throwable {
+        Rollbacks.report(() -> !mayHaveWritten
+                && !hasChanges()
+                && !isUnsure
+                && Sessions.bound(ConnectionHolder.class).count() == 1
+                && !follower.sessions.hasAnyUnflushed());
+        return endWithoutCommit(call);
+    }
+
     private @Nullable Object endWithoutCommit(Call call) throws Throwable {
         try {
             return call.run();
@@ -217,6 +233,7 @@ final class ObservedConnection {
 
     private void ended() {
         if (!isUnsure) {
+            mayHaveWritten = false;
             beganNanos = OptionalLong.empty();
             uncommitted.tables = Set.of();
             unlisted = Set.of();

@@ -30,6 +30,11 @@ interface Sessions {
         return false;
     }
 
+    /** Like {@link #hasUnflushed}, for all tables, followed or not. Returns true in doubt. */
+    default boolean hasAnyUnflushed() {
+        return false;
+    }
+
     static <T> Stream<T> bound(Class<T> type) {
         return TransactionSynchronizationManager.getResourceMap().values().stream()
                 .filter(type::isInstance)

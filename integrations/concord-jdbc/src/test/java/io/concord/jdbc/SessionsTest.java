@@ -107,6 +107,29 @@ class SessionsTest {
         return shop.hits(Style.PLAIN, key, () -> "missed");
     }
 
+    @Test
+    void a_rollback_keeps_its_loads_only_if_the_transaction_wrote_nothing() {
+        assertThat(keepsLoadAfter(() -> shop.loadOf(SIGNS).get())).as("a query").isTrue();
+        assertThat(keepsLoadAfter(() -> shop.sql().update("delete from unrelated")))
+                .as("a statement")
+                .isFalse();
+        assertThat(keepsLoadAfter(() -> shelf().width++))
+                .as("a change without a flush")
+                .isFalse();
+    }
+
+    private boolean keepsLoadAfter(Runnable step) {
+        var own = UUID.randomUUID().toString();
+        var methods = shop.bean(Instance.Methods.class);
+        await().until(() -> methods.unfollowed(key, Object::new) == methods.unfollowed(key, Object::new));
+        shop.inTransaction(status -> {
+            methods.unfollowed(own, this::shelf);
+            step.run();
+            status.setRollbackOnly();
+        });
+        return shop.cache("unfollowed").get(own) != null;
+    }
+
     private void assertFollows(String table) {
         shop.sql().update("delete from unrelated");
         assertThat(hits()).as("after a write to another table").isTrue();

@@ -1,9 +1,9 @@
 package io.concord.cache.internal;
 
-import java.util.concurrent.CompletionStage;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.ResultPolicy;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** The changes of a transaction, as an adapter sees them. The engine's own {@link CacheTransaction.Changes} implement this. */
 public interface ChangedCaches {

@@ -1,7 +1,8 @@
 package io.concord.cache.internal;
 
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
 /** Lets an adapter tie the changes of a method to a transaction that begins and ends within the method's call. */
 public interface CommitSteps {
     /**

@@ -1,8 +1,9 @@
 package io.concord.cache.internal;
 
-import org.jspecify.annotations.Nullable;
-import java.util.OptionalLong;
 import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A call's session with its database, such as an {@code EntityManager} with open-in-view. It can outlast several transactions.
  *

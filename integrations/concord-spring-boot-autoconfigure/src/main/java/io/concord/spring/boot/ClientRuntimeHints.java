@@ -1,14 +1,14 @@
 package io.concord.spring.boot;
 
-import org.springframework.aop.framework.ReflectiveMethodInvocation;
-import org.springframework.cache.interceptor.CacheAspectSupport;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ReflectiveMethodInvocation;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.support.NullValue;
 import org.springframework.util.ClassUtils;
@@ -28,7 +28,10 @@ final class ClientRuntimeHints implements RuntimeHintsRegistrar {
                         MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
         hints.reflection()
                 .registerType(CacheAspectSupport.class, type -> type.withField("initialized"))
-                .registerType(ReflectiveMethodInvocation.class, type -> type.withField("interceptorsAndDynamicMethodMatchers").withField("currentInterceptorIndex"));
+                .registerType(
+                        ReflectiveMethodInvocation.class,
+                        type -> type.withField("interceptorsAndDynamicMethodMatchers")
+                                .withField("currentInterceptorIndex"));
         registerSerialization(hints, SimpleKey.class);
         registerSerialization(hints, NullValue.class);
         BindableRuntimeHintsRegistrar.forTypes(NearCacheKeys.Near.class).registerHints(hints);
