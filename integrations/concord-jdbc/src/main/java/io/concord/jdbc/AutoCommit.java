@@ -9,7 +9,7 @@ record AutoCommit(Connection connection, boolean wasOn) implements AutoCloseable
     static AutoCommit on(Connection connection) throws SQLException {
         boolean wasOn = connection.getAutoCommit();
         if (!wasOn) {
-            if (!hasOnlySettings(connection)) {
+            if (!commitsSettings(connection)) {
                 connection.rollback();
             }
             connection.setAutoCommit(true);
@@ -17,15 +17,18 @@ record AutoCommit(Connection connection, boolean wasOn) implements AutoCloseable
         return new AutoCommit(connection, wasOn);
     }
 
-    /** On PostgreSQL, a rollback also undoes {@code SET}, and HikariCP leaves its schema and its initial SQL uncommitted. */
-    private static boolean hasOnlySettings(Connection connection) throws SQLException {
+    /**
+     * Commits a transaction of PostgreSQL that has not written. A rollback would undo {@code SET}, and HikariCP leaves its schema and its
+     * initial SQL uncommitted. Check and commit are one request, because the check takes a snapshot. After a write, it divides by zero.
+     */
+    private static boolean commitsSettings(Connection connection) throws SQLException {
         if (Dialect.of(connection.getMetaData()) != Dialect.POSTGRESQL) {
             return false;
         }
-        try (var statement = connection.createStatement();
-                var row = statement.executeQuery("select txid_current_if_assigned() is null")) {
-            return row.next() && row.getBoolean(1);
-        } catch (SQLException transactionHasFailed) {
+        try (var statement = connection.createStatement()) {
+            statement.execute("select 1 / (txid_current_if_assigned() is null)::int as concord_has_no_writes; commit");
+            return true;
+        } catch (SQLException hasWrittenOrFailed) {
             return false;
         }
     }

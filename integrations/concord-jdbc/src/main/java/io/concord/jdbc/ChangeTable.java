@@ -25,6 +25,8 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
     /** MariaDB scans the table for a list of 1,000 ids, and then waits for open writers. */
     private static final int ROWS_MAX = 900;
 
+    private record Row(long id, String table, int operation) {}
+
     /** Returns whether all rows were read. */
     boolean evictAndDelete(Connection connection) throws SQLException {
         if (catalog.dialect.isMysql() && hasOnlyOwner(connection)) {
@@ -33,39 +35,32 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
         var ids = new ArrayList<String>();
         var tables = new HashSet<String>();
         String owner = null;
-        try (var statement = connection.createStatement()) {
-            statement.setQueryTimeout(Dialect.QUERY_SECONDS_MAX);
-            try (var transaction = new Transaction(connection, catalog.dialect);
-                    var rows = statement.executeQuery(
-                            "select id, table_name, operation from " + name + " order by id limit " + ROWS_MAX)) {
-                while (rows.next()) {
-                    if (rows.getLong(1) == OWNER) {
-                        owner = rows.getString(2);
-                    } else {
-                        ids.add(rows.getString(1));
-                        tables.addAll(catalog.changedBy(rows.getString(2), OPERATIONS.get(rows.getInt(3))));
-                    }
-                }
-                transaction.commit();
+        var transaction = new Transaction(connection, catalog.dialect);
+        var rows = transaction.query(
+                "select id, table_name, operation from " + name + " order by id limit " + ROWS_MAX,
+                row -> new Row(row.getLong(1), row.getString(2), row.getInt(3)));
+        for (var row : rows) {
+            if (row.id() == OWNER) {
+                owner = row.table();
+            } else {
+                ids.add(Long.toString(row.id()));
+                tables.addAll(catalog.changedBy(row.table(), OPERATIONS.get(row.operation())));
             }
-            if (owner == null) {
-                claim(connection);
-                return false;
-            }
-            requireOwner(owner);
-            if (!ids.isEmpty()) {
-                changes.evict(tables);
-                var rows = catalog.dialect.isMysql() ? "c from " + name + " c force index (primary)" : "from " + name;
-                try (var transaction = new Transaction(connection, catalog.dialect)) {
-                    statement.executeUpdate("delete " + rows + " where id in (" + String.join(",", ids) + ")");
-                    transaction.commit();
-                }
-            }
+        }
+        if (owner == null) {
+            claim(transaction);
+            return false;
+        }
+        requireOwner(owner);
+        if (!ids.isEmpty()) {
+            changes.evict(tables);
+            var target = catalog.dialect.isMysql() ? "c from " + name + " c force index (primary)" : "from " + name;
+            transaction.run("delete " + target + " where id in (" + String.join(",", ids) + ")");
         }
         return ids.size() < ROWS_MAX - 1;
     }
 
-    /** Saves an idle poll its transaction. With auto-commit, MariaDB locks no row at any isolation, and a dirty read hides only evicted rows. */
+    /** Saves an idle poll two round trips. With auto-commit, MariaDB locks no row at any isolation, and a dirty read hides only evicted rows. */
     private boolean hasOnlyOwner(Connection connection) throws SQLException {
         try (var statement = connection.createStatement()) {
             statement.setQueryTimeout(Dialect.QUERY_SECONDS_MAX);
@@ -78,31 +73,20 @@ record ChangeTable(Catalog catalog, String name, TableChanges changes) {
     }
 
     Optional<String> owner(Connection connection) throws SQLException {
-        try (var transaction = new Transaction(connection, catalog.dialect);
-                var statement = connection.createStatement()) {
-            statement.setQueryTimeout(Dialect.QUERY_SECONDS_MAX);
-            var row = statement.executeQuery("select table_name from " + name + " where id = " + OWNER);
-            var owner = Optional.ofNullable(row.next() ? row.getString(1) : null);
-            transaction.commit();
-            return owner;
-        }
+        return new Transaction(connection, catalog.dialect)
+                .query("select table_name from " + name + " where id = " + OWNER, row -> row.getString(1)).stream()
+                        .findAny();
     }
 
     /** An earlier owner may have deleted rows, so every table counts as changed. */
-    private void claim(Connection connection) throws SQLException {
+    private void claim(Transaction transaction) throws SQLException {
         // A generated id would become the session's last id. The triggers use no negative ids.
         long id = ThreadLocalRandom.current().nextLong(-Long.MAX_VALUE, OWNER);
-        var rows = name + " (id, table_name, operation) values (" + id + ", ?, 0), (" + OWNER + ", ?, 0)";
-        try (var transaction = new Transaction(connection, catalog.dialect);
-                var claim = connection.prepareStatement(
-                        catalog.dialect.isMysql()
-                                ? "insert ignore into " + rows
-                                : "insert into " + rows + " on conflict do nothing")) {
-            claim.setString(1, Effect.EVERY_TABLE);
-            claim.setString(2, changes.identity());
-            claim.executeUpdate();
-            transaction.commit();
-        }
+        var dialect = catalog.dialect;
+        var rows = name + " (id, table_name, operation) values (" + id + ", " + dialect.literal(Effect.EVERY_TABLE)
+                + ", 0), (" + OWNER + ", " + dialect.literal(changes.identity()) + ", 0)";
+        transaction.run(
+                dialect.isMysql() ? "insert ignore into " + rows : "insert into " + rows + " on conflict do nothing");
     }
 
     private void requireOwner(String owner) {

@@ -10,6 +10,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Set;
 import org.springframework.core.io.ClassPathResource;
@@ -64,6 +65,12 @@ enum Dialect {
 
     String quoted(String schema, String name) {
         return quoted(schema) + "." + quoted(name);
+    }
+
+    /** Returns an expression for a text on PostgreSQL or MariaDB. Hex digits are safe in every SQL mode. */
+    String literal(String text) {
+        var hex = HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+        return isMysql() ? "_utf8mb4 x'" + hex + "'" : "convert_from(decode('" + hex + "', 'hex'), 'UTF8')";
     }
 
     /** Returns facts that change whenever the catalog does, and are cheap to read; empty if the database has none. MariaDB also needs {@link MariadbDdl}. */

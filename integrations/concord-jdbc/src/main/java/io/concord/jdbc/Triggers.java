@@ -8,7 +8,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -114,7 +113,11 @@ final class Triggers {
         }
         for (var trigger : triggers) {
             statements.add(drop(trigger.table(), trigger.name()));
-            statements.addAll(dialect.isMysql() ? List.of(mariadb(trigger)) : postgresql(trigger));
+            statements.addAll(
+                    dialect.isMysql()
+                            ? List.of("create "
+                                    + mariadb(trigger.name(), trigger.table().name(), trigger.operation()))
+                            : postgresql(trigger));
         }
         return statements;
     }
@@ -125,20 +128,21 @@ final class Triggers {
                 + " table_name varchar(400) character set utf8mb4 not null, operation smallint not null) engine=InnoDB";
     }
 
-    /** A script names no database, so that it suits each stage. Hex digits are safe in every SQL mode. */
-    private String mariadb(Trigger trigger) {
-        var name = trigger.table().name();
-        var text = PLAIN_NAME.matcher(name).matches()
-                ? "'" + name + "'"
-                : "_utf8mb4 x'" + HexFormat.of().formatHex(name.getBytes(StandardCharsets.UTF_8)) + "'";
-        return "create trigger %s after %s on %s for each row insert into %s (table_name, operation) values (%s, %d)"
+    /** Returns the statement that makes its user the definer of a trigger on MariaDB. No write finds the table without the trigger. */
+    String replacement(String trigger, String table, Operation operation) {
+        return "create or replace " + mariadb(trigger, table, operation);
+    }
+
+    /** A script names no database, so that it suits each stage. */
+    private String mariadb(String trigger, String table, Operation operation) {
+        return "trigger %s after %s on %s for each row insert into %s (table_name, operation) values (%s, %d)"
                 .formatted(
-                        dialect.quoted(trigger.name()),
-                        trigger.operation().name().toLowerCase(Locale.ROOT),
-                        dialect.quoted(name),
+                        dialect.quoted(trigger),
+                        operation.name().toLowerCase(Locale.ROOT),
+                        dialect.quoted(table),
                         dialect.quoted(location.name()),
-                        text,
-                        ChangeTable.OPERATIONS.indexOf(trigger.operation()));
+                        PLAIN_NAME.matcher(table).matches() ? "'" + table + "'" : dialect.literal(table),
+                        ChangeTable.OPERATIONS.indexOf(operation));
     }
 
     /** Only instances of release 7ade5f2c let the table generate an id. */
@@ -221,7 +225,7 @@ final class Triggers {
     }
 
     /** Writers queue behind a statement that waits for its lock, so it gives up soon. */
-    private void run(Connection connection, List<String> statements) throws SQLException {
+    void run(Connection connection, List<String> statements) throws SQLException {
         if (dialect.isMysql()) {
             try (var statement = connection.createStatement()) {
                 for (var sql : statements) {
@@ -229,10 +233,7 @@ final class Triggers {
                 }
             }
         } else {
-            try (var transaction = new Transaction(connection, dialect)) {
-                transaction.execute("set local lock_timeout = '1s';" + script(statements));
-                transaction.commit();
-            }
+            new Transaction(connection, dialect).run("set local lock_timeout = '1s'; " + String.join("; ", statements));
         }
     }
 }

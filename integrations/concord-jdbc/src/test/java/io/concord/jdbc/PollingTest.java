@@ -212,6 +212,20 @@ class PollingTest {
         }
     }
 
+    @Test
+    void the_poll_reads_no_uncommitted_change() throws Exception {
+        var dirty = isMariadb ? "session" : "session characteristics as";
+        try (var shop = start(
+                        List.of(),
+                        "spring.datasource.hikari.connection-init-sql=set " + dirty
+                                + " transaction isolation level read uncommitted");
+                var writer = DriverManager.getConnection(database.url())) {
+            execute(writer, "begin; " + RAISE);
+
+            afterMaxLag(() -> shop.fill("select 1"));
+        }
+    }
+
     private List<Long> sessions() {
         return database.outside()
                 .queryForList(
