@@ -33,6 +33,7 @@ final class Watcher implements AutoCloseable {
 
     private final MariadbDdl mariadbDdl = new MariadbDdl();
     private final ChangeTableChoice choice;
+    private final Definers definers;
     private volatile boolean isClosed;
 
     // Only one thread at a time uses these.
@@ -53,6 +54,7 @@ final class Watcher implements AutoCloseable {
         this.connections = connections;
         this.settings = settings;
         this.choice = new ChangeTableChoice(database, settings.tables(), wantsTriggers());
+        this.definers = new Definers(settings.initializeSchema() == Initialization.ALWAYS);
         threads.forEach(thread -> thread.setDaemon(true));
     }
 
@@ -172,6 +174,12 @@ final class Watcher implements AutoCloseable {
                 && settings.initializeSchema() == Initialization.ALWAYS
                 && System.nanoTime() - installNanos >= 0) {
             install(connection, adoptedTriggers);
+            refresh(connection);
+        }
+        if (adoptedTriggers != null
+                && adoptedTriggers.hasTable()
+                && database.catalog().dialect == Dialect.MARIADB
+                && definers.check(connection, adoptedTriggers)) {
             refresh(connection);
         }
         logMigration();
