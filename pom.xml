@@ -205,6 +205,7 @@
     <fuzz.requests>3000</fuzz.requests>
     <forged.operations>3</forged.operations>
     <hibernate.models>5</hibernate.models>
+    <forms.programs>1</forms.programs>
     <chaos.rounds>1</chaos.rounds>
     <lock.callers>3</lock.callers>
     <lock.acquisitions>200</lock.acquisitions>
@@ -677,6 +678,7 @@
               <lending.simulation.schedules>${lending.simulation.schedules}</lending.simulation.schedules>
               <storage.histories>${storage.histories}</storage.histories>
               <access.triples>${access.triples}</access.triples>
+              <forms.programs>${forms.programs}</forms.programs>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -1124,6 +1126,7 @@
         <fuzz.requests>50000</fuzz.requests>
         <forged.operations>1000</forged.operations>
         <hibernate.models>40</hibernate.models>
+        <forms.programs>10</forms.programs>
         <lock.callers>10</lock.callers>
         <lock.acquisitions>5000</lock.acquisitions>
       </properties>
