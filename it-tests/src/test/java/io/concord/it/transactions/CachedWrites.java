@@ -51,6 +51,27 @@ class CachedWrites {
         table.write(id, price, Access.JDBC);
     }
 
+    @Transactional
+    @CacheEvict(
+            cacheNames = {PAGES, PRICES},
+            key = "#id",
+            beforeInvocation = true)
+    public void evictPageAndPriceFirst(int id, Runnable write) {
+        write.run();
+    }
+
+    @Transactional
+    @CacheEvict(cacheNames = PRICES, key = "#id", beforeInvocation = true)
+    public void evictPriceFirst(int id, Runnable write) {
+        write.run();
+    }
+
+    @Transactional
+    @CacheEvict(cacheNames = PRICES, key = "#id")
+    public void evictPriceAndNotify(int id, long price, Access access, Runnable listener) {
+        write(id, price, access, listener);
+    }
+
     /** Correct only in a transaction that also evicts the price. */
     @CacheEvict(cacheNames = PAGES, key = "#id")
     public void evictPage(int id) {}
@@ -72,11 +93,15 @@ class CachedWrites {
 
     /** The callback stands for a listener, which takes time after the row is unlocked. */
     private void write(int id, long price, Access access) {
+        write(id, price, access, () -> Loops.pause(LISTENER_MAX));
+    }
+
+    private void write(int id, long price, Access access, Runnable listener) {
         table.write(id, price, access);
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCommit() {
-                Loops.pause(LISTENER_MAX);
+                listener.run();
             }
         });
     }

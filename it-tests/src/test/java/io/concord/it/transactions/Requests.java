@@ -8,11 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.transaction.annotation.Isolation;
 
-/** The random requests of one thread. Each is correct without a cache, and evicts or puts all values that it changes. */
+/** The random requests of one thread. Each is correct without a cache, and evicts or puts all values that it commits. */
 final class Requests {
     private static final Duration WORK_MAX = Duration.ofMillis(25);
     private static final Duration GAP_MAX = Duration.ofMillis(10);
@@ -70,6 +71,58 @@ final class Requests {
             writeAndEvict(item, newPrice(), anyAccess());
         }
         shop.recorder().add(Report.COMMITS, 1);
+    }
+
+    void evictFirst() {
+        var item = oneOf(items);
+        Runnable write = () -> {
+            shop.table().write(item.id, newPrice(), anyAccess());
+            Loops.pause(WORK_MAX);
+        };
+        if (item.hasPage()) {
+            shop.writes().evictPageAndPriceFirst(item.id, write);
+        } else {
+            shop.writes().evictPriceFirst(item.id, write);
+        }
+        shop.recorder().add(Report.COMMITS, 1);
+    }
+
+    /** The listener may get the price of a later writer, but never the price from before its own transaction. */
+    void evictAndListen() {
+        var item = oneOf(items);
+        long stale = shop.table().read(item.id, Access.JDBC);
+        Runnable check = () -> {
+            if (shop.call(Read.PRICE, item, Access.JDBC) == stale) {
+                shop.recorder()
+                        .expect("in a listener, " + item, stale, shop.table().read(item.id, Access.JDBC));
+            }
+        };
+        Runnable listener = () -> CompletableFuture.runAsync(check, task -> new Thread(task, "listener").start())
+                .join();
+        Runnable change = () -> shop.writes().evictPriceAndNotify(item.id, newPrice(), anyAccess(), listener);
+        if (item.hasPage()) {
+            shop.inTransaction(Isolation.READ_COMMITTED, transaction -> {
+                shop.writes().evictPage(item.id);
+                change.run();
+            });
+        } else {
+            change.run();
+        }
+        shop.recorder().add(Report.COMMITS, 1);
+    }
+
+    /** Can load an uncommitted price. It writes no item with a page, because another request could build the page from that price. */
+    void readAndRollBack() {
+        var item = oneOf(items);
+        var access = anyAccess();
+        shop.inTransaction(Isolation.READ_COMMITTED, transaction -> {
+            if (!item.hasPage() && random.nextBoolean()) {
+                shop.table().write(item.id, newPrice(), access);
+            }
+            readCached(access);
+            transaction.setRollbackOnly();
+        });
+        shop.recorder().add(Report.ROLLBACKS, 1);
     }
 
     void put() {

@@ -10,10 +10,13 @@ public enum Workload {
     OPEN_IN_VIEW,
     RACING_PUTS,
     OWN_CHANGES_AND_ROLLBACKS,
+    EVICTIONS_BEFORE_INVOCATION,
+    LISTENERS,
+    PLAIN_ROLLBACKS,
     EVERYTHING;
 
     public boolean hasRollbacks() {
-        return this == OWN_CHANGES_AND_ROLLBACKS || this == EVERYTHING;
+        return this == OWN_CHANGES_AND_ROLLBACKS || this == PLAIN_ROLLBACKS || this == EVERYTHING;
     }
 
     List<Consumer<Requests>> readers() {
@@ -21,7 +24,9 @@ public enum Workload {
             case OLD_SNAPSHOTS -> List.of(Requests::readInSnapshot);
             case OPEN_ENTITY_MANAGERS -> List.of(Requests::readLoadedEntity);
             case OPEN_IN_VIEW -> List.of(Requests::readInView);
-            case RACING_PUTS, OWN_CHANGES_AND_ROLLBACKS -> List.of(Requests::read);
+            case RACING_PUTS, OWN_CHANGES_AND_ROLLBACKS, EVICTIONS_BEFORE_INVOCATION, LISTENERS ->
+                List.of(Requests::read);
+            case PLAIN_ROLLBACKS -> List.of(Requests::readAndRollBack);
             case EVERYTHING ->
                 List.of(Requests::read, Requests::readInSnapshot, Requests::readLoadedEntity, Requests::readInView);
         };
@@ -29,10 +34,19 @@ public enum Workload {
 
     List<Consumer<Requests>> writers() {
         return switch (this) {
-            case OLD_SNAPSHOTS, OPEN_ENTITY_MANAGERS, OPEN_IN_VIEW -> List.of(Requests::evict);
+            case OLD_SNAPSHOTS, OPEN_ENTITY_MANAGERS, OPEN_IN_VIEW, PLAIN_ROLLBACKS -> List.of(Requests::evict);
+            case EVICTIONS_BEFORE_INVOCATION -> List.of(Requests::evictFirst);
+            case LISTENERS -> List.of(Requests::evictAndListen);
             case RACING_PUTS -> List.of(Requests::put);
             case OWN_CHANGES_AND_ROLLBACKS -> List.of(Requests::changeAndRead);
-            case EVERYTHING -> List.of(Requests::evict, Requests::put, Requests::changeAndRead, Requests::changeInView);
+            case EVERYTHING ->
+                List.of(
+                        Requests::evict,
+                        Requests::put,
+                        Requests::changeAndRead,
+                        Requests::changeInView,
+                        Requests::evictFirst,
+                        Requests::evictAndListen);
         };
     }
 }
