@@ -40,7 +40,7 @@ final class CallMisses {
         for (var miss : open) {
             var follower = miss.cache().follower;
             if (follower != null) {
-                return FollowedLoads.record(follower, method.isAsynchronous, body::run, ended -> basis = ended);
+                return FollowedLoads.record(follower, method.isAsynchronous, body, ended -> basis = ended);
             }
         }
         return body.run();

@@ -24,8 +24,6 @@ final class MethodTransaction implements CommitListeners.Listener {
     /** Half the life of an announcement. */
     private static final long ANNOUNCED_NANOS_MAX = TimeUnit.SECONDS.toNanos(25);
 
-    private static final Runnable NOTHING = () -> {};
-
     private final MethodChanges changes;
     private final List<RuntimeException> failures = new ArrayList<>(0);
 
@@ -145,14 +143,14 @@ final class MethodTransaction implements CommitListeners.Listener {
     public Runnable beforeCommit() {
         var committing = Transactions.ofThread();
         if (changes.isEmptyAfterBody()) {
-            return NOTHING;
+            return () -> {};
         }
         if (!committing.equals(own)) {
             return announceForOther();
         }
         if (hasThrown) {
             changes.evictAfterException(committing.changes());
-            return NOTHING;
+            return () -> {};
         }
         if (joinsChangeSet()) {
             waits = committing.waits.leaveToAdvice();
@@ -166,13 +164,13 @@ final class MethodTransaction implements CommitListeners.Listener {
         if (needsCluster && !isInOutage) {
             return () -> require(MethodChanges.announceOrFail(announcing));
         }
-        return joinsChangeSet() ? NOTHING : () -> CommitListeners.await(announcing.announce());
+        return joinsChangeSet() ? () -> {} : () -> CommitListeners.await(announcing.announce());
     }
 
     private Runnable announceForOther() {
         long now = System.nanoTime();
         if (announcedNanos != 0 && now - announcedNanos < ANNOUNCED_NANOS_MAX) {
-            return NOTHING;
+            return () -> {};
         }
         announcedNanos = now;
         changes.plan(changes.call.ownChanges(), false);
