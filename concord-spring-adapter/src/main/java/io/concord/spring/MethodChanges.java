@@ -54,6 +54,9 @@ final class MethodChanges {
 
     private boolean canMake;
 
+    /** Whether the method's own transaction has rolled back. After {@code setRollbackOnly}, Spring still puts the result. */
+    volatile boolean isRolledBack;
+
     MethodChanges(Call call, CachedMethod method) {
         this.call = call;
         this.method = method;
@@ -206,6 +209,7 @@ final class MethodChanges {
 
     /** Prepares a further subscription to the method's publisher. */
     void reset() {
+isRolledBack = false;
         late().forEach(change -> change.setMade(false));
     }
 
@@ -231,6 +235,11 @@ final class MethodChanges {
                 cachesOf(change).forEach(cache -> evictCopies(transaction, cache, key));
             }
         }
+    }
+
+    /** A commit that throws may have happened. */
+    void evictInstead(LateChange.Result result, CacheTransaction transaction) {
+        make(result, change -> evictCopies(transaction, change.cache(), change.key()), failure -> {});
     }
 
     private static void evictCopies(CacheTransaction transaction, MethodCache cache, @Nullable Object key) {

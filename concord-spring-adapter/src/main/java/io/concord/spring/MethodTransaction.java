@@ -128,7 +128,8 @@ final class MethodTransaction implements CommitListeners.Listener {
         changes.early.forEach(done -> done.cache().evictAtEnd(joined.changes(), done.key()));
         joined.atEnd(outcome -> {
             own = null;
-            if (outcome != Outcome.ROLLED_BACK && !hasThrown && !isPending && !changes.isEmptyAfterBody()) {
+changes.isRolledBack = outcome == Outcome.ROLLED_BACK;
+if (outcome != Outcome.ROLLED_BACK && !hasThrown && !isPending && !changes.isEmptyAfterBody()) {
                 change(joined, outcome);
             }
         });
@@ -191,8 +192,12 @@ final class MethodTransaction implements CommitListeners.Listener {
 
     private void change(Transactions ending, Outcome outcome) {
         var known = result;
-        if (known == null || outcome == Outcome.UNKNOWN) {
-            if (outcome == Outcome.UNKNOWN || ending.hasApplicationCallbacks()) {
+        if (outcome == Outcome.UNKNOWN) {
+            if (known != null && joinsChangeSet()) {
+                changes.evictInstead(known, ending.changes());
+            }
+        } else if (known == null) {
+            if (ending.hasApplicationCallbacks()) {
                 changes.evictAhead(ending.changes());
             }
         } else if (joinsChangeSet()) {

@@ -73,7 +73,12 @@ final class ReactiveMethodTransaction implements ReactiveTransactions.Owner {
     }
 
     @Override
-    public void afterCommit() {
+    public void afterRollback() {
+changes.isRolledBack = true;
+}
+
+@Override
+public void afterCommit() {
         var known = result;
         if (known != null && changes.canMake()) {
             changes.make(known, null, failures::add);

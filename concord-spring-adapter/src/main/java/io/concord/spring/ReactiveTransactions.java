@@ -27,7 +27,9 @@ final class ReactiveTransactions implements TransactionSynchronization, Ordered 
         Mono<?> beforeCommit(CacheTransaction transaction);
 
         void afterCommit();
-    }
+
+void afterRollback();
+}
 
     private final Set<CacheTransaction> calls = Collections.synchronizedSet(new LinkedHashSet<>());
 
@@ -125,6 +127,10 @@ final class ReactiveTransactions implements TransactionSynchronization, Ordered 
 
     @Override
     public Mono<Void> afterCompletion(int status) {
+var known = owner;
+if (known != null && status == STATUS_ROLLED_BACK) {
+known.afterRollback();
+}
         return Mono.defer(() -> end(status == STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN));
     }
 

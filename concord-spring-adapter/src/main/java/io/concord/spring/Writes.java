@@ -86,6 +86,10 @@ record Writes(
         var isLoad = call == null
                 ? isDeclaredLoad(directMiss)
                 : misses != null && miss != null && misses.isLoad(call.getArguments(), value);
+        var changes = call == null ? null : call.run().changes;
+        if (!isLoad && changes != null && changes.isRolledBack && !cache.results.keepsEntries()) {
+            return eviction(key);
+        }
         var store = call == null ? direct(directMiss, isLoad, delayed) : ofMethod(call, miss, isLoad);
         var raced = call != null && call.run().snapshots.isRaced();
         var returned =

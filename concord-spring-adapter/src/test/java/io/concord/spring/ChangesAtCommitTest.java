@@ -1,5 +1,9 @@
 package io.concord.spring;
 
+import javax.cache.annotation.CacheKey;
+import javax.cache.annotation.CacheRemove;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.TransactionSystemException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -62,6 +66,11 @@ class ChangesAtCommitTest extends TransactionalShops {
         public CompletableFuture<Integer> evictWithFuture(int id, Runnable body) {
             body.run();
             return CompletableFuture.completedFuture(id);
+        }
+
+        @CacheRemove(cacheName = "prices")
+        public void removeByJsr107(@CacheKey int id, Runnable body) {
+            body.run();
         }
 
         @CacheEvict(key = "null")
@@ -158,6 +167,25 @@ class ChangesAtCommitTest extends TransactionalShops {
     }
 
     @Test
+    void a_method_that_rolls_back_and_returns_stores_no_put() {
+        here.put(1, 2, () -> TransactionAspectSupport.currentTransactionStatus().setRollbackOnly());
+
+        assertThat(everywhere(1)).containsOnly(1);
+    }
+
+    @Test
+    void a_commit_with_an_unknown_outcome_evicts_only_its_key() {
+        List.of(1, 2).forEach(this::everywhere);
+        rows.flush = () -> {
+            throw new TransactionSystemException("no answer");
+        };
+
+        assertThatThrownBy(() -> here.evictByResult(1, NOTHING)).hasMessage("no answer");
+
+        assertThat(List.of(there.priceOfSnapshot(1, 2), there.priceOfSnapshot(2, 2))).containsExactly(2, 1);
+    }
+
+    @Test
     void a_completed_future_evicts_before_the_listeners() {
         var seen = everywhere(1);
 
@@ -168,6 +196,20 @@ class ChangesAtCommitTest extends TransactionalShops {
                 .join();
 
         assertThat(seen).containsExactly(1, 1, 2, 2);
+    }
+
+    @Test
+    void an_annotation_of_jsr_107_evicts_only_its_key_before_the_listeners() {
+        var seen = everywhere(1);
+        everywhere(2);
+
+        more.removeByJsr107(1, () -> {
+            rows.write(1, 2);
+            afterCommit(() -> seen.addAll(everywhere(1)));
+        });
+
+        assertThat(seen).containsExactly(1, 1, 2, 2);
+        assertThat(there.priceOfSnapshot(2, 2)).isEqualTo(1);
     }
 
     @Test

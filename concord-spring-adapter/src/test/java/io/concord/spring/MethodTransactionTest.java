@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the promises of the guides on transactions and evictions, for a method that has {@code Transactional} and a cache annotation. */
+@Tag("wide")
 @ParameterizedClass
 @EnumSource
 class MethodTransactionTest extends TransactionalShops {
