@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import org.springframework.cache.jcache.interceptor.JCacheAspectSupport;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
@@ -141,6 +142,14 @@ final class CachedMethod {
     /** Needs Reactor. */
     static boolean isPublisher(Object result) {
         return ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass()) != null;
+    }
+
+    /** Asks the manager for the cache of an annotation of JSR-107. Spring does that only after the body. */
+    void resolveJCache() {
+        var operation = source.aspect() instanceof JCacheAspectSupport spring ? spring.getCacheOperationSource().getCacheOperation(specific, specific.getDeclaringClass()) : null;
+        if (operation != null && operation.getCacheResolver() instanceof AbstractCacheResolver resolver) {
+            resolver.getCacheManager().getCache(operation.getCacheName());
+        }
     }
 
     MethodInterceptor interceptor() {

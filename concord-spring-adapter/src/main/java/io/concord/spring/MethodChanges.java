@@ -85,7 +85,8 @@ final class MethodChanges {
 
     boolean isEmptyAfterBody() {
         return call.caches().isEmpty()
-                || (!method.operations.isEmpty() && method.operations.stream().noneMatch(LateChange::followsBody));
+// A method has only one annotation of JSR-107.
+|| (method.operations.isEmpty() && !early.isEmpty()) || (!method.operations.isEmpty() && method.operations.stream().noneMatch(LateChange::followsBody));
     }
 
     /** Is empty for the annotations of JSR-107. */
