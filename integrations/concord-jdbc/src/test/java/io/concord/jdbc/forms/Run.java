@@ -1,14 +1,12 @@
 package io.concord.jdbc.forms;
 
 import io.concord.jdbc.forms.Form.Trait;
-import io.concord.jdbc.forms.Products.Read;
 import io.concord.jdbc.forms.Request.Action;
 import io.concord.jdbc.forms.Request.Ending;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -18,9 +16,6 @@ import org.springframework.cache.interceptor.SimpleKey;
 
 /** Runs one request in one form. Other threads read only while the request waits for them, so a run is repeatable. */
 final class Run {
-    /** A transaction without {@code readOnly} keeps its loads through a rollback if it has only read in these ways. */
-    private static final Set<Read> KEPT_AFTER_ROLLBACK = Set.of(Read.FIND, Read.QUERY);
-
     private static final int READS_AFTERWARDS = 3;
 
     final List<String> results = new ArrayList<>();
@@ -66,9 +61,8 @@ final class Run {
 
     private Product notFound() {
         var product = read("before the rollback");
-        if (!KEPT_AFTER_ROLLBACK.contains(request.read())) {
-            ideal.drop(request.instance(), id);
-        }
+        // With the preset alone, Concord sees no statements, so it cannot know that the transaction wrote nothing.
+        ideal.drop(request.instance(), id);
         return product;
     }
 
