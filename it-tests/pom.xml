@@ -441,6 +441,7 @@
               <includes>
                 <include>MappingComparisonIT</include>
                 <include>HiddenChangesIT</include>
+                <include>EntityKeysIT</include>
                 <include>MissingTargetIT</include>
               </includes>
               <classpathDependencyExcludes>

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.cli.dev.keys.TokenGroup;
+import io.concord.it.hibernate.Purchases;
+import io.concord.it.hibernate.Purchases.State;
 import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
@@ -20,7 +22,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 
 /** A rolling deployment of an application with local values: one JVM has the client of a release. */
@@ -32,10 +36,10 @@ class LocalKeysUpgradeIT {
     void old_and_new_clients_evict_each_others_keys(String release, Host host) throws IOException {
         // A cache that the client of level 4 has used sends no notices for a minute.
         var cache = "local-keys-" + release;
-        try (var old = start(host, ServerRelease.clientClassPath(release), cache);
-                var current = start(host, OtherJvm.CLASS_PATH, cache)) {
-            awaitCaching(old);
-            awaitCaching(current);
+        try (var old = start(host, ServerRelease.clientClassPath(release), Shop.class, cache);
+                var current = start(host, OtherJvm.CLASS_PATH, Shop.class, cache)) {
+            awaitCaching(old, 0);
+            awaitCaching(current, 0);
             for (int key = 0; key < Shop.KEYS.size(); key++) {
                 for (var change : List.of("evict ", "put ")) {
                     assertReaches(old, change + key, current, key);
@@ -47,12 +51,33 @@ class LocalKeysUpgradeIT {
         }
     }
 
-    /** A read runs uncached if the first connection of its JVM is slow. */
-    private static void awaitCaching(OtherJvm shop) {
-        await().atMost(Duration.ofMinutes(1)).until(() -> shop.execute("load 0"), "true"::equals);
+    @ParameterizedTest
+    @EnumSource
+    void old_and_new_clients_evict_each_others_entities(Values values, Host host) throws IOException {
+        try (var old = start(host, ServerRelease.lastClientClassPath(), EntityShop.class, values.name());
+                var current = start(host, OtherJvm.CLASS_PATH, EntityShop.class, values.name())) {
+            awaitCaching(old, "0 LAZY alone");
+            awaitCaching(current, "0 LAZY alone");
+            for (int type = 0; type < EntityShop.typesOf(values).size(); type++) {
+                for (var state : State.values()) {
+                    for (var nesting : List.of(" alone", " nested")) {
+                        var lazy = type + " LAZY" + nesting;
+                        var other = type + " " + state + nesting;
+                        assertReaches(current, "evict " + other, old, lazy);
+                        assertReaches(old, "evict " + other, current, lazy);
+                        assertReaches(old, "evict " + lazy, current, other);
+                    }
+                }
+            }
+        }
     }
 
-    private static void assertReaches(OtherJvm writer, String change, OtherJvm reader, int key) throws IOException {
+    /** A read runs uncached if the first connection of its JVM is slow. */
+    private static void awaitCaching(OtherJvm shop, Object key) {
+        await().atMost(Duration.ofMinutes(1)).until(() -> shop.execute("load " + key), "true"::equals);
+    }
+
+    private static void assertReaches(OtherJvm writer, String change, OtherJvm reader, Object key) throws IOException {
         reader.execute("load " + key);
         assertThat(reader.execute("has " + key)).as("before %s", change).isEqualTo("true");
 
@@ -61,9 +86,9 @@ class LocalKeysUpgradeIT {
         assertThat(reader.execute("has " + key)).as("after %s", change).isEqualTo("false");
     }
 
-    private static OtherJvm start(Host host, String classPath, String cache) throws IOException {
+    private static OtherJvm start(Host host, String classPath, Class<?> main, String argument) throws IOException {
         return OtherJvm.start(
-                OtherJvm.command(classPath, Shop.class, cache),
+                OtherJvm.command(classPath, main, argument),
                 Map.of(
                         "CONCORD_ENDPOINTS",
                         host.endpoint("n1").toString(),
@@ -134,24 +159,59 @@ class LocalKeysUpgradeIT {
         private Shop() {}
 
         public static void main(String[] arguments) throws IOException {
+            var cache = cache(arguments[0], Values.LOCAL);
+            OtherJvm.answer(line -> {
+                var words = line.split(" ", -1);
+                return answer(cache, words[0], KEYS.get(Integer.parseInt(words[1])));
+            });
+        }
+
+        static Cache cache(String name, Values values) {
             var properties = new Properties();
             // An eviction that times out is sent later, without an exception.
             properties.setProperty("concord.client.timeout-millis", "60000");
+            if (values == Values.SHARED) {
+                properties.setProperty("concord.client.serial-filter", "io.concord.it.**");
+            }
             var manager = ConcordCacheManager.builder(null, properties)
-                    .cacheDefaults(CacheSettings.DEFAULTS.withValues(Values.LOCAL))
+                    .cacheDefaults(CacheSettings.DEFAULTS.withValues(values))
                     .build();
-            var cache = Objects.requireNonNull(manager.getCache(arguments[0]));
-            OtherJvm.answer(line -> {
-                var words = line.split(" ", -1);
-                var key = KEYS.get(Integer.parseInt(words[1]));
-                switch (words[0]) {
-                    case "load" -> cache.get(key, () -> "loaded");
-                    case "evict" -> cache.evict(key);
-                    case "put" -> cache.put(key, UUID.randomUUID());
-                    default -> {}
-                }
-                return String.valueOf(cache.get(key) != null);
-            });
+            return Objects.requireNonNull(manager.getCache(name));
+        }
+
+        static String answer(Cache cache, String verb, Object key) {
+            switch (verb) {
+                case "load" -> cache.get(key, () -> "loaded");
+                case "evict" -> cache.evict(key);
+                case "put" -> cache.put(key, UUID.randomUUID());
+                default -> {}
+            }
+            return String.valueOf(cache.get(key) != null);
+        }
+    }
+
+    /** An application with entities as keys. A command is a verb, the index of a class, a state, and "alone" or "nested". */
+    static final class EntityShop {
+        private EntityShop() {}
+
+        static List<Class<? extends Purchases.Row>> typesOf(Values values) {
+            return values == Values.LOCAL ? Purchases.WITH_EQUALS : Purchases.SHAREABLE;
+        }
+
+        public static void main(String[] arguments) throws IOException {
+            var values = Values.valueOf(arguments[0]);
+            var cache = Shop.cache("entity-keys-" + values, values);
+            try (var database = new Purchases()) {
+                OtherJvm.answer(line -> {
+                    var words = line.split(" ", -1);
+                    return database.with(
+                            typesOf(values).get(Integer.parseInt(words[1])),
+                            1,
+                            State.valueOf(words[2]),
+                            row -> Shop.answer(
+                                    cache, words[0], words[3].equals("nested") ? new SimpleKey("de", row) : row));
+                });
+            }
         }
     }
 }

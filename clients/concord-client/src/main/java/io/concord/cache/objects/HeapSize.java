@@ -1,6 +1,7 @@
 package io.concord.cache.objects;
 
 import io.concord.jcache.codec.HibernateValues;
+import io.concord.jcache.codec.LazyParts;
 import io.concord.jcache.codec.OwnFields;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Array;
@@ -89,6 +90,9 @@ public final class HeapSize {
         }
         if (HibernateValues.isCollection(object) || HibernateValues.isProxy(object)) {
             add(HibernateValues.isProxy(object) ? HibernateValues.targetOf(object) : HibernateValues.wrapped(object));
+            return 2L * OF_JDK;
+        }
+        if (LazyParts.isNotLoaded(object)) {
             return 2L * OF_JDK;
         }
         var target = Projections.targetOf(object);

@@ -8,6 +8,7 @@ import io.concord.core.protocol.readable.Structure.Kind;
 import io.concord.jcache.codec.Atoms;
 import io.concord.jcache.codec.DeclaredTypes;
 import io.concord.jcache.codec.HibernateValues;
+import io.concord.jcache.codec.LazyParts;
 import io.concord.jcache.codec.ObjectShape;
 import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
@@ -94,7 +95,8 @@ public final class LiveObjects {
                     "array",
                     IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)));
         }
-        if (HibernateValues.isNotLoaded(value) || HibernateValues.isProxy(value)) {
+        if (HibernateValues.isProxy(value)
+                || (!DeclaredTypes.isOfJdk(value.getClass()) && LazyParts.isNotLoaded(value))) {
             return Structure.literal(type, "(lazy)");
         }
         if (value instanceof Optional<?> optional) {

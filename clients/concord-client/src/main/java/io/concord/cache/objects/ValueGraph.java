@@ -3,6 +3,7 @@ package io.concord.cache.objects;
 import io.concord.jcache.codec.Atoms;
 import io.concord.jcache.codec.DeclaredTypes;
 import io.concord.jcache.codec.HibernateValues;
+import io.concord.jcache.codec.LazyParts;
 import io.concord.jcache.codec.OwnFields;
 import java.io.File;
 import java.lang.reflect.Array;
@@ -177,7 +178,7 @@ final class ValueGraph {
         var text = text(value);
         if (text != null) {
             object.node().text = text;
-        } else if (HibernateValues.isProxy(value) || HibernateValues.isNotLoaded(value)) {
+        } else if (LazyParts.isNotLoaded(value)) {
             skip(object, "is lazy");
         } else if (HibernateValues.isCollection(value)) {
             var wrapped = HibernateValues.wrapped(value);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Collections are written as {@link Elements}, because their own bytes depend on their class, capacity and order.
  *
  * <p>Refuses objects without a canonical form: collections other than lists, sets and maps, classes of the JDK whose bytes contain
- * more than {@code equals} compares, and objects that contain themselves.
+ * more than {@code equals} compares, lazy parts that are not loaded, and objects that contain themselves.
  */
 final class CanonicalOutput extends CheckedOutput {
     private static final Set<String> JDK = KnownTypes.names("""
@@ -82,6 +82,7 @@ final class CanonicalOutput extends CheckedOutput {
         if (elements != null) {
             return pool.oneLike(elements, this::alone);
         }
+        LazyParts.requireLoaded(object);
         var checked = super.replaceObject(object);
         requireCanonical(checked);
         var normal = normal(checked);
@@ -94,6 +95,7 @@ final class CanonicalOutput extends CheckedOutput {
 
     /** Returns the elements of a list, set or map; null for any other object. */
     private @Nullable Elements elements(Object object) throws IOException {
+        LazyParts.requireLoaded(object);
         if (object instanceof List<?> list) {
             return new Elements(KeyTags.LIST, new ArrayList<>(list));
         }

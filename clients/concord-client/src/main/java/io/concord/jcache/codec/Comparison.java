@@ -96,7 +96,7 @@ final class Comparison {
         if (content != value) {
             return same(content, parts.unwrapped(copy));
         }
-        return HibernateValues.isNotLoaded(copy) || sameContent(value, copy);
+        return LazyParts.isNotLoaded(copy) || sameContent(value, copy);
     }
 
     private boolean sameContent(Object value, Object copy) throws ReflectiveOperationException {

@@ -1,5 +1,10 @@
 package io.concord.jcache.codec;
 
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +15,19 @@ import org.jspecify.annotations.Nullable;
 /** Separates entities from Hibernate without loading anything. Uses reflection, because the client does not depend on Hibernate. */
 public final class HibernateValues {
     private static final String ENHANCED = "org.hibernate.engine.spi.PersistentAttributeInterceptable";
+    private static final String INTERCEPTOR = "$$_hibernate_interceptor";
+
+    /** The JDK defines a class for each such constructor. */
+    private static final ClassValue<Constructor<?>> BLANKS = new ClassValue<>() {
+        @Override
+        protected Constructor<?> computeValue(Class<?> type) {
+            try {
+                return ObjectShape.blank(type);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    };
 
     /** Refuses a value with a lazy part that is not loaded. */
     static final class NotLoadedException extends CacheException {
@@ -30,12 +48,22 @@ public final class HibernateValues {
     }
 
     public static boolean isProxy(Object object) {
-        return object.getClass().getName().contains("$HibernateProxy");
+        return isProxyClass(object.getClass());
+    }
+
+    static boolean isProxyClass(Class<?> type) {
+        return type.getName().contains("$HibernateProxy");
+    }
+
+    /** Java serialization writes an object of such a class for a proxy that is not loaded. */
+    static boolean isSerializedProxy(Class<?> type) {
+        return type.getName().startsWith("org.hibernate.proxy.")
+                && type.getName().endsWith("SerializableProxy");
     }
 
     /** Returns the entity of a proxy; null if it is not loaded. Reads only fields, because the proxy's methods may use its session. */
     public static @Nullable Object targetOf(Object proxy) {
-        return OwnFields.read(OwnFields.read(proxy, "$$_hibernate_interceptor"), "target");
+        return OwnFields.read(OwnFields.read(proxy, INTERCEPTOR), "target");
     }
 
     /** Returns the entity of a loaded proxy, and any other object itself. */
@@ -53,13 +81,60 @@ public final class HibernateValues {
         return "unknown";
     }
 
-    /** Returns whether the object is a lazy collection, or the serialized form of a lazy proxy. */
-    public static boolean isNotLoaded(Object object) throws ReflectiveOperationException {
-        var type = object.getClass();
-        return isCollection(object)
-                ? !(boolean) type.getMethod("wasInitialized").invoke(object)
-                : type.getName().startsWith("org.hibernate.proxy.")
-                        && type.getName().endsWith("SerializableProxy");
+    /**
+     * Returns the entity that names a proxy in a key, and any other object itself. For a proxy that is not loaded, that is a new
+     * object with only the id. The caller must test whether it equals the proxy.
+     *
+     * @throws CacheException if there is no such entity
+     */
+    static Object entityInKey(Object part) {
+        var known = unproxied(part);
+        if (!isProxy(known)) {
+            return known;
+        }
+        var type = part.getClass().getSuperclass();
+        try {
+            return withOnlyId(type, OwnFields.read(part, INTERCEPTOR));
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            throw new CacheException(
+                    "a key is or holds a lazy " + type.getName() + " that is not loaded; use its id as the key", e);
+        }
+    }
+
+    /** Reads a field for a copy of a key. With the interceptor of an enhanced entity, the copy would use that entity's id and session. */
+    static @Nullable Object forCopy(Field field, Object original) throws IllegalAccessException {
+        return field.getName().equals("$$_hibernate_attributeInterceptor") ? null : field.get(original);
+    }
+
+    /** Tries each field until the getter returns the id. An id of several fields stays unset, because comparing those loads the proxy. */
+    private static Object withOnlyId(Class<?> type, @Nullable Object interceptor) throws ReflectiveOperationException {
+        var blank = BLANKS.get(type);
+        var id = Objects.requireNonNull(OwnFields.read(interceptor, "id"));
+        var getter = (Method) OwnFields.read(interceptor, "getIdentifierMethod");
+        for (var field : OwnFields.of(type).readable()) {
+            if (MethodType.methodType(field.getType()).wrap().returnType().isInstance(id)) {
+                var entity = blank.newInstance();
+                field.set(entity, id);
+                if (isId(field) || (getter != null && returns(getter, entity, id))) {
+                    return entity;
+                }
+            }
+        }
+        return blank.newInstance();
+    }
+
+    private static boolean returns(Method getter, Object entity, Object id) {
+        try {
+            return getter.trySetAccessible() && id.equals(getter.invoke(entity));
+        } catch (ReflectiveOperationException e) {
+            // The getter needs a field that is still null.
+            return false;
+        }
+    }
+
+    private static boolean isId(Field field) {
+        return Arrays.stream(field.getAnnotations())
+                .anyMatch(each -> each.annotationType().getName().matches("jakarta[.]persistence[.](Embedded)?Id"));
     }
 
     /**
@@ -70,14 +145,14 @@ public final class HibernateValues {
      */
     static Object detached(Object object) throws ReflectiveOperationException {
         var type = object.getClass();
-        if (!isCollection(object) && isNotLoaded(object)) {
+        if (isSerializedProxy(type)) {
             var name = type.getSuperclass().getDeclaredField("entityName");
             throw new NotLoadedException("reference to " + (name.trySetAccessible() ? name.get(object) : "an entity"));
         }
         if (!isCollection(object)) {
             return object;
         }
-        if (isNotLoaded(object)) {
+        if (LazyParts.isNotLoaded(object)) {
             throw new NotLoadedException(
                     "collection " + type.getMethod("getRole").invoke(object));
         }

@@ -75,7 +75,7 @@ public final class Immutables {
             return test(optional.orElse(null));
         }
         if (COLLECTION.matcher(type.getName()).matches()
-                || (!isKey && VIEW.matcher(type.getName()).matches())) {
+                || (!isKey && VIEW.matcher(type.getName()).matches() && !LazyParts.isNotLoaded(object))) {
             return object instanceof Map<?, ?> map
                     ? all(map.keySet()) && all(map.values())
                     : object instanceof Collection<?> elements && all(elements);

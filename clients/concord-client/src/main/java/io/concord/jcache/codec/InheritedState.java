@@ -54,7 +54,9 @@ record InheritedState(Constructor<?> blank, List<Field> fields) {
         var reset = blank.newInstance();
         for (var field : fields) {
             if (field.get(object) instanceof Serializable value
-                    && (HibernateValues.isCollection(value) || !Objects.deepEquals(field.get(reset), value))) {
+                    && (HibernateValues.isCollection(value)
+                            || LazyParts.isNotLoaded(value)
+                            || !Objects.deepEquals(field.get(reset), value))) {
                 return true;
             }
         }

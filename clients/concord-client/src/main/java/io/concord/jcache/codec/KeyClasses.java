@@ -158,6 +158,10 @@ final class KeyClasses {
                 ambiguity = "a key is nested too deeply";
                 return;
             }
+            if (HibernateValues.isProxy(part) || LazyParts.isNotLoaded(part)) {
+                distrust(type);
+                return;
+            }
             switch (known.kind()) {
                 case VALUE -> hasHashOfJvm |= part instanceof Enum || part instanceof Class || part instanceof Currency;
                 case FIELDS -> visitFields(part, known.fields(), depth + 1);

@@ -77,6 +77,7 @@ public final class KeyCodec<K> {
     }
 
     String text(K key) {
+        hash(key);
         try {
             return (key instanceof CanonicalKey ? unrestricted : writer).text(key);
         } catch (CacheException e) {
@@ -84,6 +85,19 @@ public final class KeyCodec<K> {
             throw serial.refusalOfKey(key)
                     .map(refusal -> new CacheException(refusal, e))
                     .orElse(e);
+        }
+    }
+
+    /** Lets the key load the lazy parts that its hash code needs, as it does in every hash map. The name needs those parts, too. */
+    // Justification: only the side effect counts.
+    @SuppressWarnings("ReturnValueIgnored")
+    private static void hash(Object key) {
+        try {
+            if (!(key instanceof String || key instanceof URL || key instanceof CanonicalKey)) {
+                key.hashCode();
+            }
+        } catch (RuntimeException | StackOverflowError e) {
+            // Writing the key reports why it has no name.
         }
     }
 
@@ -159,17 +173,35 @@ public final class KeyCodec<K> {
         }
     }
 
-    /** Reads the text of a key back, and refuses the key unless the result is equal. */
+    /** Reads the text of a key back, and refuses the key unless the result is equal and has the same text. */
     K copyOf(K key, String text) {
-        requireLength(key, text);
-        var again = readOwn(text);
-        if (!key.equals(again) || !again.equals(key) || !writer.text(again).equals(text)) {
-            throw new UnsupportedKeyException(
-                    "a key of the class " + key.getClass().getName()
-                            + " is not equal to itself after it was written and read; its equals must compare what is written:"
-                            + " make it a record, or use a String");
+        var again = readEqual(key, text);
+        if (!writer.text(again).equals(text)) {
+            throw notEqual(key);
         }
         return again;
+    }
+
+    /** Like {@link #copyOf}, but returns the key itself if the equal result has another text, as an entity without its lazy parts has. */
+    K copyOrSelf(K key, String text) {
+        var again = readEqual(key, text);
+        return writer.text(again).equals(text) ? again : key;
+    }
+
+    private K readEqual(K key, String text) {
+        requireLength(key, text);
+        var again = readOwn(text);
+        if (!key.equals(again) || !again.equals(key)) {
+            throw notEqual(key);
+        }
+        return again;
+    }
+
+    private static UnsupportedKeyException notEqual(Object key) {
+        return new UnsupportedKeyException(
+                "a key of the class " + key.getClass().getName()
+                        + " is not equal to itself after it was written and read; its equals must compare what is written:"
+                        + " make it a record, or use a String");
     }
 
     private K readOwn(String text) {

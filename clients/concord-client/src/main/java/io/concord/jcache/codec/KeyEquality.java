@@ -53,8 +53,9 @@ final class KeyEquality {
         }
     }
 
-    private void search(@Nullable Object value, @Nullable Place outer, int depth, Set<Class<?>> dates)
+    private void search(@Nullable Object part, @Nullable Place outer, int depth, Set<Class<?>> dates)
             throws ReflectiveOperationException {
+        var value = part == null ? null : HibernateValues.entityInKey(part);
         if (value != null && EqualDates.isOne(value)) {
             dates.add(value.getClass());
         }
@@ -64,6 +65,7 @@ final class KeyEquality {
         if (depth > DEPTH_MAX) {
             throw refusal(value, "it is nested too deeply");
         }
+        LazyParts.requireLoaded(value);
         if (variants.areConfusedBy(value)) {
             throw refusal(value, "its comparator takes different elements for the same");
         }
@@ -140,6 +142,9 @@ final class KeyEquality {
     private boolean isCompared(@Nullable Object value, Class<?> type, Place place, String name) {
         var isFirst = true;
         for (var variant : variants.of(value, type)) {
+            if (!isFirst && variants.repeats(value, variant, type)) {
+                continue;
+            }
             if (areEqual(place.owner(), () -> place.with().apply(variant))) {
                 if (!haveOneText(place.owner(), place.with().apply(variant))) {
                     throw refusal(place.owner(), "its equals ignores differences in " + name);
@@ -185,7 +190,9 @@ final class KeyEquality {
     }
 
     /** Returns the key with the entity for each proxy of Hibernate, and with objects of the superclass where these are equal. */
-    Object withoutSubclasses(Object key) throws ReflectiveOperationException {
+    Object withoutSubclasses(Object part) throws ReflectiveOperationException {
+        var key = HibernateValues.entityInKey(part);
+        LazyParts.requireLoaded(key);
         var parts = key instanceof Record ? parts(key) : KeyParts.ofContainer(key);
         if (parts != null) {
             var values = new ArrayList<@Nullable Object>();
@@ -193,13 +200,6 @@ final class KeyEquality {
                 values.add(value == null ? null : withoutSubclasses(value));
             }
             return parts.maker().apply(values);
-        }
-        for (var type : key.getClass().getInterfaces()) {
-            if (type.getName().equals("org.hibernate.proxy.HibernateProxy")) {
-                return withoutSubclasses(Class.forName("org.hibernate.Hibernate", true, type.getClassLoader())
-                        .getMethod("unproxy", Object.class)
-                        .invoke(null, key));
-            }
         }
         var general = key instanceof Enum ? null : ofSuperclass(key);
         return general == null ? key : withoutSubclasses(general);

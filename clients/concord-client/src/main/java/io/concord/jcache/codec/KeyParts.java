@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param maker creates such an object of other values, and may fail for them
  */
 record KeyParts(List<@Nullable Object> values, List<Field> fields, Function<List<@Nullable Object>, Object> maker) {
-    /** Returns null if the object is no collection, array, {@code Optional} or list of arguments. */
+    /** Returns null if the object is no collection, array, {@code Optional} or list of arguments, or is not loaded. */
     static @Nullable KeyParts ofContainer(Object object) {
+        if (LazyParts.isNotLoaded(object)) {
+            return null;
+        }
         if (SimpleKeys.isOne(object)) {
             return of(SimpleKeys.arguments(object), values -> SimpleKeys.make(object.getClass(), values));
         }
@@ -78,7 +81,7 @@ record KeyParts(List<@Nullable Object> values, List<Field> fields, Function<List
     static KeyParts ofFields(Object object, ObjectShape shape) throws IllegalAccessException {
         var values = new ArrayList<@Nullable Object>();
         for (var field : shape.fields()) {
-            values.add(field.get(object));
+            values.add(HibernateValues.forCopy(field, object));
         }
         return new KeyParts(values, shape.fields(), shape::make);
     }

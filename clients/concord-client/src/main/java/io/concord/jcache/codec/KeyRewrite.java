@@ -24,7 +24,9 @@ final class KeyRewrite {
     Object of(Object key) throws ReflectiveOperationException {
         var rewritten = visited.putIfAbsent(key, key);
         if (rewritten == null) {
-            rewritten = HibernateValues.isNotLoaded(key) ? key : withParts(replacement.of(key));
+            var entity = HibernateValues.unproxied(key);
+            var other = LazyParts.isNotLoaded(entity) ? entity : withParts(replacement.of(entity));
+            rewritten = other == entity ? key : other;
             visited.put(key, rewritten);
         }
         return rewritten;

@@ -43,15 +43,22 @@ final class KeyVariants {
         }
         // The constructor of a record may refuse null.
         if (value == null || variants.get(0) == null) {
-            samples.computeIfAbsent(type, KeyVariants::sample)
-                    .filter(sample -> value == null || !KeyEquality.areEqual(value, () -> sample))
-                    .ifPresent(variants::add);
+            samples.computeIfAbsent(type, KeyVariants::sample).ifPresent(variants::add);
         }
         if (value instanceof Integer && !type.isPrimitive()) {
             variants.add(null);
         }
         variants.removeIf(each -> (value instanceof String || value instanceof Integer) && value.equals(each));
         return variants;
+    }
+
+    /** Returns whether a variant is a sample that equals the value. Ask only for a compared part, because its {@code equals} may load it. */
+    boolean repeats(@Nullable Object value, @Nullable Object variant, Class<?> type) {
+        return value != null
+                && variant != null
+                && samples.getOrDefault(type, Optional.empty()).orElse(null) == variant
+                && !LazyParts.isNotLoaded(value)
+                && KeyEquality.areEqual(value, () -> variant);
     }
 
     /** Returns whether the object is a sorted set or map whose comparator takes a variant for the element. */
@@ -96,7 +103,7 @@ final class KeyVariants {
         if (value instanceof ZonedDateTime time) {
             return List.of(time.withNano(time.getNano() ^ 1), time.withZoneSameInstant(ZoneOffset.ofTotalSeconds(1)));
         }
-        if (value instanceof List<?> list && list.size() > 1) {
+        if (value instanceof List<?> list && !LazyParts.isNotLoaded(list) && list.size() > 1) {
             var rotated = new ArrayList<>(list);
             Collections.rotate(rotated, 1);
             return List.of(rotated.subList(1, list.size()), rotated);

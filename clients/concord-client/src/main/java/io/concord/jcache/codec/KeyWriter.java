@@ -48,17 +48,20 @@ record KeyWriter(Serial serial, Shapes shapes, Consumer<Class<?>> guarded, boole
     }
 
     /**
-     * Writes a value in the first form that it has: composed, simple or serialized, or by its fields.
+     * Writes a value in the first form that it has: composed, simple or serialized, or by its fields. An entity with a lazy part
+     * has no serialized form, so it is written by the fields that its {@code equals} compares.
      *
      * @param escaping is applied to a text that is not composed
      */
-    private String text(Object value, int depth, UnaryOperator<String> escaping) {
-        if (value instanceof CanonicalKey key) {
+    private String text(Object part, int depth, UnaryOperator<String> escaping) {
+        if (part instanceof CanonicalKey key) {
             var bytes = key.serialized();
             return bytes == null
                     ? text(key.form(), depth, escaping)
                     : tagged(KeyTags.SERIALIZED, BASE64.encodeToString(bytes));
         }
+        var value = HibernateValues.entityInKey(part);
+        LazyParts.requireLoaded(value);
         var composed = composed(value, depth);
         if (composed != null) {
             return composed;

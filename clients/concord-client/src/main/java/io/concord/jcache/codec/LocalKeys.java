@@ -75,7 +75,7 @@ public final class LocalKeys {
                 return new Named(key, hash, LongKeys.name(text), null, verdict.version(), true, null);
             }
             var text = codec.text(key);
-            var copy = codec.copyOf(key, text);
+            var copy = verdict.ambiguity() == null ? codec.copyOf(key, text) : codec.copyOrSelf(key, text);
             var ambiguity = verdict.ambiguity() == null && verdict.isDeclared() ? refutation(key) : verdict.ambiguity();
             return new Named(
                     copy.hashCode() == hash ? copy : key,

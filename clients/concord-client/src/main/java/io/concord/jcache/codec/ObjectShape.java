@@ -63,7 +63,7 @@ public record ObjectShape(@Nullable Constructor<?> blank, List<Field> fields) {
         // First, because it may fill fields that are computed on demand.
         var hash = hashOf(object);
         for (var field : fields) {
-            field.set(copy, field.get(object));
+            field.set(copy, HibernateValues.forCopy(field, object));
         }
         var parts = new ArrayList<@Nullable Object>();
         for (var field : fields) {

@@ -42,7 +42,7 @@ final class RefusedClasses extends ObjectOutputStream {
 
     @Override
     protected @Nullable Object replaceObject(Object object) {
-        if (isKey && KeyAtoms.of(object) != null) {
+        if (LazyParts.isNotLoaded(object) || (isKey && KeyAtoms.of(object) != null)) {
             return null;
         }
         if (object instanceof Serializable) {
@@ -57,6 +57,13 @@ final class RefusedClasses extends ObjectOutputStream {
             return optional.stream().toArray();
         }
         var type = object.getClass();
+        if (OwnFields.of(type).readable().stream()
+                .map(field -> OwnFields.read(object, field))
+                .anyMatch(value -> value != null && LazyParts.isNotLoaded(value))) {
+            // Its equals may load the field, although the key does not compare this object.
+            annotateClass(type);
+            return new Object[0];
+        }
         var parts = RecordShape.isRecord(type)
                 ? RecordShape.of(type).components(object)
                 : ObjectShape.of(type).parts(object);

@@ -93,7 +93,7 @@ final class TypeFit {
 
     private boolean partsFit(Object value, Resolved type) {
         try {
-            if (HibernateValues.isCollection(value)) {
+            if (HibernateValues.isCollection(value) || LazyParts.isNotLoaded(value)) {
                 return true;
             }
             if (value instanceof Optional<?> optional) {
@@ -112,7 +112,7 @@ final class TypeFit {
                     ? allFit(Arrays.asList(array), Resolved.ANY)
                     : fieldsFit(value, type);
         } catch (IllegalAccessException | RuntimeException | LinkageError | StackOverflowError e) {
-            // Parts that cannot be inspected, such as a view of a lazy collection, do not prove a change.
+            // Parts that cannot be inspected do not prove a change.
             return true;
         }
     }

@@ -91,7 +91,7 @@ final class ValueParts {
         if (object == null || isSimple(object)) {
             return Objects.hashCode(object);
         }
-        if (depth == 0 || HibernateValues.isNotLoaded(object)) {
+        if (depth == 0 || LazyParts.isNotLoaded(object)) {
             return 1;
         }
         if (object instanceof Collection || object instanceof Map) {

@@ -102,7 +102,10 @@ record ValueShape(
             field.set(copy, field.get(object));
         }
         for (var field : transients) {
-            if (!Objects.deepEquals(field.get(object), field.get(copy)) && !object.equals(copy)) {
+            var value = field.get(object);
+            boolean isLost =
+                    (value != null && LazyParts.isNotLoaded(value)) || !Objects.deepEquals(value, field.get(copy));
+            if (isLost && !object.equals(copy)) {
                 throw new CacheException(
                         object.getClass().getName() + " would not be equal without its transient field "
                                 + field.getName() + "; remove the modifier, or implement Serializable");
