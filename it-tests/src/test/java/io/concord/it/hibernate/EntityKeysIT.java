@@ -226,14 +226,14 @@ class EntityKeysIT {
     }
 
     @Test
-    void a_shared_jcache_refuses_a_key_whose_serialized_form_needs_sql() {
+    void a_shared_jcache_keeps_the_released_name_of_an_entity_with_a_lazy_collection() {
         var cache = manager(Values.SHARED, "*").getCacheManager().createCache(name, new MutableConfiguration<>());
 
-        long statements = new Sample(Customer.class, State.LAZY, "key", row -> row)
-                .statementsOf(key ->
-                        assertThatThrownBy(() -> cache.put(key, "tea")).isInstanceOf(UnsupportedKeyException.class));
+        var sample = new Sample(Customer.class, State.LAZY, "key", row -> row);
 
-        assertThat(statements).isZero();
+        assertThat(sample.<Boolean>use(key -> cache.putIfAbsent(key, "tea"))).isTrue();
+
+        assertThat(sample.<Object>use(cache::get)).isEqualTo("tea");
     }
 
     /** An object that is made of an entity, in a new session for each use. */

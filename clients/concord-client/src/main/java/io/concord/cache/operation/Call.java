@@ -59,7 +59,7 @@ public record Call<K, V>(
     /** Returns the encoded key, after a check of the key. If its entry is known to be stale, submits the removal ahead of this call. */
     public Key name(K key) {
         wiring.arguments().key(key);
-        var name = wiring.store().keys().encode(key);
+        var name = wiring.store().keys().encodeWithLazyParts(key);
         wiring.state().stale.removeAgain(this, name);
         return name;
     }

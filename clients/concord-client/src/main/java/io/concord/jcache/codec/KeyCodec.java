@@ -66,6 +66,18 @@ public final class KeyCodec<K> {
         return LongKeys.name(text);
     }
 
+    /** Like {@link #encode}, for shared entries of JCache. Their released names contain the elements of an entity's lazy collections. */
+    public Key encodeWithLazyParts(K key) {
+        try {
+            return encode(key);
+        } catch (UnsupportedKeyException e) {
+            if (LazyParts.loadCollections(key)) {
+                return encode(key);
+            }
+            throw e;
+        }
+    }
+
     /** Returns a stricter encoder for the keys of cached methods. */
     public MethodKeys<K> ofMethods() {
         return new MethodKeys<>(this, unrestricted);

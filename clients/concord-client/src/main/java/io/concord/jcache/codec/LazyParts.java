@@ -77,6 +77,29 @@ public final class LazyParts {
         }
     }
 
+    /** Loads the lazy collections that Java serialization reaches. Returns whether there were any, and all have loaded. */
+    static boolean loadCollections(Object key) {
+        var sizes = new ArrayList<Integer>();
+        try (var out = new ObjectOutputStream(OutputStream.nullOutputStream()) {
+            {
+                enableReplaceObject(true);
+            }
+
+            @Override
+            protected @Nullable Object replaceObject(Object part) {
+                if (isContainer(part.getClass()) && isNotLoaded(part)) {
+                    sizes.add((part instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) part).toArray().length);
+                }
+                return part instanceof Serializable ? part : null;
+            }
+        }) {
+            out.writeObject(key);
+            return !sizes.isEmpty();
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            return false;
+        }
+    }
+
     private static boolean isNotLoaded(Object object, Set<Object> views) {
         return switch (KINDS.get(object.getClass())) {
             case PLAIN -> false;
