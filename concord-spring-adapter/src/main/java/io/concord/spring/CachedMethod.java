@@ -1,6 +1,5 @@
 package io.concord.spring;
 
-import org.springframework.cache.jcache.interceptor.JCacheAspectSupport;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
@@ -26,6 +25,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.cache.jcache.interceptor.JCacheAspectSupport;
 import org.springframework.core.BridgeMethodResolver;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.KotlinDetector;
@@ -146,7 +146,9 @@ final class CachedMethod {
 
     /** Asks the manager for the cache of an annotation of JSR-107. Spring does that only after the body. */
     void resolveJCache() {
-        var operation = source.aspect() instanceof JCacheAspectSupport spring ? spring.getCacheOperationSource().getCacheOperation(specific, specific.getDeclaringClass()) : null;
+        var operation = source.aspect() instanceof JCacheAspectSupport spring
+                ? spring.getCacheOperationSource().getCacheOperation(specific, specific.getDeclaringClass())
+                : null;
         if (operation != null && operation.getCacheResolver() instanceof AbstractCacheResolver resolver) {
             resolver.getCacheManager().getCache(operation.getCacheName());
         }

@@ -208,9 +208,9 @@ class MethodCall implements MethodChanges.Call, CallContext, DatabaseSession.Sou
     }
 
     private @Nullable Object proceedWithChanges() throws Throwable {
-if (caches == null) {
-within(this, method()::resolveJCache);
-}
+        if (caches == null) {
+            within(this, method()::resolveJCache);
+        }
         if (misses != null && method().hasCachePut) {
             // Only Spring's order of the puts tells the load from the change.
             methodChanges().forbidMaking();

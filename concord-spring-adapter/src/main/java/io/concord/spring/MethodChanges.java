@@ -85,8 +85,9 @@ final class MethodChanges {
 
     boolean isEmptyAfterBody() {
         return call.caches().isEmpty()
-// A method has only one annotation of JSR-107.
-|| (method.operations.isEmpty() && !early.isEmpty()) || (!method.operations.isEmpty() && method.operations.stream().noneMatch(LateChange::followsBody));
+                // A method has only one annotation of JSR-107.
+                || (method.operations.isEmpty() && !early.isEmpty())
+                || (!method.operations.isEmpty() && method.operations.stream().noneMatch(LateChange::followsBody));
     }
 
     /** Is empty for the annotations of JSR-107. */
@@ -210,7 +211,7 @@ final class MethodChanges {
 
     /** Prepares a further subscription to the method's publisher. */
     void reset() {
-isRolledBack = false;
+        isRolledBack = false;
         late().forEach(change -> change.setMade(false));
     }
 

@@ -128,8 +128,8 @@ final class MethodTransaction implements CommitListeners.Listener {
         changes.early.forEach(done -> done.cache().evictAtEnd(joined.changes(), done.key()));
         joined.atEnd(outcome -> {
             own = null;
-changes.isRolledBack = outcome == Outcome.ROLLED_BACK;
-if (outcome != Outcome.ROLLED_BACK && !hasThrown && !isPending && !changes.isEmptyAfterBody()) {
+            changes.isRolledBack = outcome == Outcome.ROLLED_BACK;
+            if (outcome != Outcome.ROLLED_BACK && !hasThrown && !isPending && !changes.isEmptyAfterBody()) {
                 change(joined, outcome);
             }
         });

@@ -74,11 +74,11 @@ final class ReactiveMethodTransaction implements ReactiveTransactions.Owner {
 
     @Override
     public void afterRollback() {
-changes.isRolledBack = true;
-}
+        changes.isRolledBack = true;
+    }
 
-@Override
-public void afterCommit() {
+    @Override
+    public void afterCommit() {
         var known = result;
         if (known != null && changes.canMake()) {
             changes.make(known, null, failures::add);

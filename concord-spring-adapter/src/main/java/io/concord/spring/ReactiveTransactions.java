@@ -28,8 +28,8 @@ final class ReactiveTransactions implements TransactionSynchronization, Ordered 
 
         void afterCommit();
 
-void afterRollback();
-}
+        void afterRollback();
+    }
 
     private final Set<CacheTransaction> calls = Collections.synchronizedSet(new LinkedHashSet<>());
 
@@ -127,10 +127,10 @@ void afterRollback();
 
     @Override
     public Mono<Void> afterCompletion(int status) {
-var known = owner;
-if (known != null && status == STATUS_ROLLED_BACK) {
-known.afterRollback();
-}
+        var known = owner;
+        if (known != null && status == STATUS_ROLLED_BACK) {
+            known.afterRollback();
+        }
         return Mono.defer(() -> end(status == STATUS_COMMITTED ? Outcome.COMMITTED : Outcome.UNKNOWN));
     }
 

@@ -1,9 +1,5 @@
 package io.concord.spring;
 
-import javax.cache.annotation.CacheKey;
-import javax.cache.annotation.CacheRemove;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
-import org.springframework.transaction.TransactionSystemException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,13 +11,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import javax.cache.annotation.CacheKey;
+import javax.cache.annotation.CacheRemove;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.publisher.Flux;
@@ -182,7 +182,8 @@ class ChangesAtCommitTest extends TransactionalShops {
 
         assertThatThrownBy(() -> here.evictByResult(1, NOTHING)).hasMessage("no answer");
 
-        assertThat(List.of(there.priceOfSnapshot(1, 2), there.priceOfSnapshot(2, 2))).containsExactly(2, 1);
+        assertThat(List.of(there.priceOfSnapshot(1, 2), there.priceOfSnapshot(2, 2)))
+                .containsExactly(2, 1);
     }
 
     @Test

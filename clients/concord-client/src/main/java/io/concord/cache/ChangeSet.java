@@ -40,6 +40,9 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     private final Map<Target, CacheChange> changes = new LinkedHashMap<>();
 
+    /** The last change of each local key. Equal keys can have different names if one of them is ambiguous. */
+    private final Map<Loaded, CacheChange> byLocalKey = new HashMap<>();
+
     /** The shared entries that the transaction has filled, perhaps with uncommitted data. */
     private final Set<Target> filled = new HashSet<>();
 
@@ -133,13 +136,19 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             return Own.NOTHING;
         }
         var load = privateLoads.get(new Loaded(cache, slot.identity()));
-        if (!slot.isExact()) {
+        var last = byLocalKey.get(localKey(cache, slot.scope()));
+        if (last == null && !slot.isExact()) {
             return new Own(privatelyChanged.contains(cache), null, load);
         }
-        var target = new Target(cache, slot.scope());
-        var last = changes.getOrDefault(target, changes.get(new Target(cache, Scope.ALL)));
+        if (last == null) {
+            last = changes.getOrDefault(new Target(cache, slot.scope()), changes.get(new Target(cache, Scope.ALL)));
+        }
         boolean isChanged = last != null && last.isPrivate;
         return new Own(isChanged, last != null && isChanged && last.value instanceof Held held ? held : null, load);
+    }
+
+    private static @Nullable Loaded localKey(ResultState cache, Scope scope) {
+        return scope instanceof Scope.One one && one.local() != null ? new Loaded(cache, one.local()) : null;
     }
 
     /** Replaces the earlier changes that this one covers. */
@@ -163,6 +172,11 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         change.stampAfter = Math.max(change.stampAfter, stampAfter(change.cache, change.scope));
         remove(target);
         changes.put(target, change);
+        var key = localKey(change.cache, change.scope);
+        var underOtherName = key == null ? null : byLocalKey.put(key, change);
+        if (underOtherName != null && !underOtherName.equals(change)) {
+            underOtherName.value = null;
+        }
         isSettled = false;
         if (change.isPrivate) {
             privatelyChanged.add(change.cache);
@@ -178,6 +192,9 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     private void remove(Target target) {
         var replaced = changes.remove(target);
+        if (replaced != null) {
+            byLocalKey.remove(localKey(replaced.cache, replaced.scope), replaced);
+        }
         if (replaced != null && !replaced.isSent) {
             replaced.first.complete(false);
         }
@@ -382,6 +399,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
         }
         synchronized (this) {
             changes.clear();
+            byLocalKey.clear();
             filled.clear();
             filledLocally.clear();
         }

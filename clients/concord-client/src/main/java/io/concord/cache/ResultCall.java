@@ -216,7 +216,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
             });
         }
         if (hasFailed(transaction)) {
-            return submit(CacheChange.evicting(cache, slot.scope(), null), true);
+            return submit(CacheChange.evicting(cache, slot.scope(), null));
         }
         if (!cache.store.allowsDelay()) {
             repeat(slot.scope());
@@ -236,7 +236,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         if (transaction != null && transaction.isReadOnly()) {
             put.afterRollback = AfterRollback.STORE;
         }
-        return submit(put, slot.isExact());
+        return submit(put);
     }
 
     /** Such a value, for example a count of failed logins, does not depend on the database. */
@@ -321,13 +321,13 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
 
     public CompletionStage<Boolean> evict(EntrySlot slot) {
         boolean hasOwnPut = ownState(slot).put() != null;
-        var evicted = submit(CacheChange.evicting(cache, slot.scope(), slot::remove), slot.isExact());
+        var evicted = submit(CacheChange.evicting(cache, slot.scope(), slot::remove));
         return hasOwnPut ? evicted.thenApply(found -> true) : evicted;
     }
 
     /** Evicts another name of a key. */
     public CompletionStage<Boolean> evictAlias(Key name, Supplier<CompletionStage<Boolean>> removal) {
-        return submit(CacheChange.evicting(cache, new Scope.One(name), removal), true);
+        return submit(CacheChange.evicting(cache, new Scope.One(name), removal));
     }
 
     /** See {@link io.concord.jcache.api.CachedResults#expectChange}. */
@@ -342,7 +342,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     }
 
     public CompletionStage<Boolean> clear() {
-        return submit(CacheChange.evicting(cache, Scope.ALL, cache.store::clear), true);
+        return submit(CacheChange.evicting(cache, Scope.ALL, cache.store::clear));
     }
 
     /** Lets the transaction evict a scope at its end, which the caller changes now. */
@@ -367,14 +367,10 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         return own == null ? ChangeGroup.collecting() : own;
     }
 
-    /**
-     * Leaves a change to its transaction, or sends it now and lets the transaction repeat it.
-     *
-     * @param isFound whether the transaction's reads would find the change in the set
-     */
-    private CompletionStage<Boolean> submit(CacheChange change, boolean isFound) {
+    /** Leaves a change to its transaction, or sends it now and lets the transaction repeat it. */
+    private CompletionStage<Boolean> submit(CacheChange change) {
         var transaction = transactionOfChange();
-        change.isPrivate = isFound && transaction != null && transaction.defers();
+        change.isPrivate = transaction != null && transaction.defers();
         if (transaction != null && change.isPrivate && cache.store.allowsDelay() && transaction.defer()) {
             change.isAwaited = transaction.open().isEnding();
             // A local put can have the cached object itself, which the transaction has changed.

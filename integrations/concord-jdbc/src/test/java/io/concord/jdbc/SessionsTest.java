@@ -109,7 +109,9 @@ class SessionsTest {
 
     @Test
     void a_rollback_keeps_its_loads_only_if_the_transaction_wrote_nothing() {
-        assertThat(keepsLoadAfter(() -> shop.sql().queryForList(SIGNS))).as("a query").isTrue();
+        assertThat(keepsLoadAfter(() -> shop.sql().queryForList(SIGNS)))
+                .as("a query")
+                .isTrue();
         assertThat(keepsLoadAfter(() -> shop.sql().update("delete from unrelated")))
                 .as("a statement")
                 .isFalse();
@@ -121,7 +123,8 @@ class SessionsTest {
     private boolean keepsLoadAfter(Runnable step) {
         var own = UUID.randomUUID().toString();
         var methods = shop.bean(Instance.Methods.class);
-        await().until(() -> methods.unfollowed(key, Object::new).equals(shop.cache("unfollowed").get(key, Object.class)));
+        await().until(() -> methods.unfollowed(key, Object::new)
+                .equals(shop.cache("unfollowed").get(key, Object.class)));
         shop.inTransaction(status -> {
             methods.unfollowed(own, this::shelf);
             step.run();

@@ -1,7 +1,6 @@
 package io.concord.it.hibernate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.concord.cache.objects.HeapSize;
@@ -14,7 +13,6 @@ import io.concord.it.hibernate.Purchases.Line;
 import io.concord.it.hibernate.Purchases.Purchase;
 import io.concord.it.hibernate.Purchases.Row;
 import io.concord.it.hibernate.Purchases.State;
-import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
