@@ -396,3 +396,16 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, job: concord, concord_cluster: production}
       exp_annotations: {summary: "No node of concord production knows a leader. Writes fail, and only stale reads work."}
+- name: an application cannot send its evictions
+  interval: 15s
+  input_series:
+  - {series: 'cache_unsent_evictions{job="shop",instance="shop-1",cache="prices"}', values: '0 3 0 0 2x10'}
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: ConcordEvictionsUnsent
+    exp_alerts: []
+  - eval_time: 3m
+    alertname: ConcordEvictionsUnsent
+    exp_alerts:
+    - exp_labels: {severity: critical, job: shop, instance: shop-1, cache: prices}
+      exp_annotations: {summary: "shop-1 cannot send its evictions of the cache prices. Other instances can return stale values."}

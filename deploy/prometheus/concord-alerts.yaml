@@ -180,3 +180,10 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A request to {{ $labels.instance }} failed because of a defect of the server. The log of the node has details.
+      # Applications have this metric, so Prometheus must scrape them, too. A cut-off instance cannot tell the cluster.
+      - alert: ConcordEvictionsUnsent
+        expr: cache_unsent_evictions > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot send its evictions of the cache {{ $labels.cache }}. Other instances can return stale values."

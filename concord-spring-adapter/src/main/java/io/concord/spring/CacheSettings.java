@@ -6,6 +6,7 @@ import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Values;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -70,8 +71,9 @@ public record CacheSettings(
         }
         tags = Set.copyOf(tags);
         ConcordCaches.requireTags(tags);
-        if (onIncompatibleValue == Fallback.STALE) {
-            throw new IllegalArgumentException("on-incompatible-value is stale; it must be fail or miss");
+        if (onIncompatibleValue == Fallback.STALE || onIncompatibleValue == Fallback.ROLLBACK) {
+            throw new IllegalArgumentException("on-incompatible-value is "
+                    + onIncompatibleValue.name().toLowerCase(Locale.ROOT) + "; it must be fail or miss");
         }
         if (!(verify >= 0 && verify <= 1)) {
             throw new IllegalArgumentException(

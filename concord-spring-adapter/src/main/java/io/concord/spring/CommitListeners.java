@@ -1,15 +1,13 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.ChangedCaches;
+import io.concord.jcache.api.CacheTransaction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the running calls of a thread that a transaction within their bodies has begun, or is about to commit. */
 final class CommitListeners {
-    /** The transaction holds its locks meanwhile. After this time, it commits without the announcement. */
-    private static final long WAIT_MILLIS_MAX = 1_000;
 
     private static final ThreadLocal<@Nullable CommitListeners> INNERMOST = new ThreadLocal<>();
 
@@ -53,12 +51,8 @@ final class CommitListeners {
         return waits;
     }
 
-    static void await(CompletionStage<?> announcement) {
-        var sent = announcement.toCompletableFuture();
-        if (!sent.isDone()) {
-            sent.copy()
-                    .completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .join();
-        }
+    /** See {@link ChangedCaches#whenCommittable()}. An exception rolls the transaction back. */
+    static void announce(CacheTransaction changes) {
+        Stages.join(ChangedCaches.whenCommittable(changes));
     }
 }

@@ -249,8 +249,12 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             cache.methods.results.repeatTagEviction(tag);
         }
         // Only an open cache can remember the eviction.
-        var lenient =
-                !opened.isEmpty() && worksWithoutCluster() ? opened.elements().nextElement().methods : null;
+        var lenient = !opened.isEmpty()
+                        && worksWithoutCluster()
+                        && opened.values().stream()
+                                .noneMatch(cache -> cache.methods.availability().rollsBack())
+                ? opened.elements().nextElement().methods.availability()
+                : null;
         if (lenient != null && lenient.isInOutage()) {
             evictTagLater(tag);
             // If the outage has just ended, the recovery may not have seen this eviction.
@@ -267,7 +271,7 @@ public class ConcordCacheManager extends AbstractTransactionSupportingCacheManag
             if (Outage.isTemporary(e)) {
                 evictTagLater(tag);
             }
-            if (lenient != null && lenient.noteOutage(e)) {
+            if (lenient != null && lenient.note(e)) {
                 return 0;
             }
             throw e;

@@ -313,7 +313,7 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return methods.in(MethodCall.current()).forDirectPuts();
     }
 
-    /** Fails while the cluster is unavailable, whatever the settings: only the cluster can tell that no other value is stored. */
+    /** With shared values, it fails in an outage whatever the settings are: only the cluster can tell that no other value is stored. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         writes.directMisses().forget(key);

@@ -9,5 +9,7 @@ public enum Fallback {
     MISS,
 
     /** Only for an outage: local values still answer, although they may be old. Otherwise like {@link #MISS}. */
-    STALE
+    STALE,
+    /** Only for an outage: reads behave as with {@link #MISS}. A transaction that cannot announce its changes rolls back, and any other change throws. */
+    ROLLBACK
 }

@@ -127,7 +127,7 @@ final class JtaTransactions implements Synchronization {
     @Override
     public void beforeCompletion() {
         ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
-        CommitListeners.await(changes.announce());
+        CommitListeners.announce(changes);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.LocalHits;
-import io.concord.cache.internal.OutagePolicy;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.CachedResults;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.NullValue;
 
 /** One cache of the client with its settings. They decide which failures a caller sees, and whether it waits for a write. */
-final class MethodCache extends OutagePolicy implements ObservedWait.Source, DatabaseSession.Source {
+final class MethodCache implements Availability.Policy, ObservedWait.Source, DatabaseSession.Source {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
     final SkippedOperations unsupportedKeys;
     final SkippedOperations unstoredResults;
@@ -49,6 +49,8 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source, Dat
     /** Null unless the cache follows its database. */
     final @Nullable DatabaseFollower follower;
 
+    private final String name;
+    private final Availability availability;
     private final AtomicBoolean hasWarnedOfRollback = new AtomicBoolean();
 
     private final List<MethodCache> alone = List.of(this);
@@ -65,7 +67,9 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source, Dat
             ObservedWait.Registry observations) {}
 
     MethodCache(ConcordCache<Object, Object> entries, CacheSettings settings, Outage outage, Hooks hooks) {
-        super(entries.getName(), entries.resultMode(settings.values(), settings.outageChoice()), outage);
+        this.name = entries.getName();
+        this.availability =
+                new Availability(name, entries.resultMode(settings.values(), settings.outageChoice()), outage);
         this.entries = entries;
         this.settings = settings;
 
@@ -85,6 +89,11 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source, Dat
                         || settings.eviction().maxBytes().orElse(0L) == 0)) {
             LOG.log(Level.WARNING, "the weigher of cache '" + name + "' needs values=local and a max-size");
         }
+    }
+
+    @Override
+    public Availability availability() {
+        return availability;
     }
 
     private CachedResults followed(DatabaseFollower own) {
@@ -166,7 +175,7 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source, Dat
     }
 
     boolean failsChangesInOutage() {
-        return settings.awaitWrites() && !worksWithoutCluster();
+        return settings.awaitWrites() && availability.failsChanges();
     }
 
     @Override
@@ -235,7 +244,7 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source, Dat
         if (failure instanceof UndecodableException) {
             return settings.onIncompatibleValue() == Fallback.MISS;
         }
-        return isToleratedOutage(failure);
+        return availability.toleratesRead(failure);
     }
 
     @Override
@@ -269,7 +278,9 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source, Dat
     @Override
     public CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
         return awaited(write, false).exceptionally(failure -> {
-            failedAfterCommit("an eviction", failure);
+            if (!availability.toleratesRead(failure)) {
+                failedAfterCommit("an eviction", failure);
+            }
             return false;
         });
     }
@@ -289,13 +300,13 @@ final class MethodCache extends OutagePolicy implements ObservedWait.Source, Dat
      * @param always whether to ignore {@link CacheSettings#awaitWrites}
      */
     CompletionStage<Boolean> awaited(CompletionStage<?> write, boolean always) {
-        var waits = (always || settings.awaitWrites()) && !isOffline();
+        var waits = (always || settings.awaitWrites()) && !availability.skipsChanges();
         var ended = write.handle((result, failure) -> {
-            if (failure != null && !isMiss(Failures.cause(failure))) {
+            if (failure != null && (!isMiss(Failures.cause(failure)) || availability.failsChange(failure))) {
                 if (waits) {
                     throw Stages.unchecked(Failures.cause(failure));
                 }
-                if (!noteOutage(failure)) {
+                if (!availability.note(failure)) {
                     unstoredResults.record(Failures.cause(failure));
                 }
             }

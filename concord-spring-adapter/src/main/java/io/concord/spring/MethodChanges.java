@@ -133,6 +133,11 @@ final class MethodChanges {
         return call.caches().stream().anyMatch(MethodCache::failsChangesInOutage);
     }
 
+    /** Returns whether not even an error handler may let a commit pass without its announcement. */
+    boolean rollsBack() {
+        return call.caches().stream().anyMatch(cache -> cache.availability().rollsBack());
+    }
+
     CompletableFuture<?> whenReachable() {
         // One answer proves the connection for all shared caches of a manager.
         var asked = new HashSet<Object>();
@@ -154,6 +159,9 @@ final class MethodChanges {
      * @param result null if it is unknown
      */
     void fail(LateChange.@Nullable Result result, RuntimeException outage) {
+        if (rollsBack()) {
+            throw outage;
+        }
         Consumer<Change> refuse = change -> {
             if (change.cache().failsChangesInOutage()) {
                 throw outage;

@@ -165,17 +165,17 @@ final class MethodTransaction implements CommitListeners.Listener {
         if (needsCluster && !isInOutage) {
             return () -> require(MethodChanges.announceOrFail(announcing));
         }
-        return joinsChangeSet() ? () -> {} : () -> CommitListeners.await(announcing.announce());
+        return joinsChangeSet() ? () -> {} : () -> CommitListeners.announce(announcing);
     }
 
     private Runnable announceForOther() {
         long now = System.nanoTime();
-        if (announcedNanos != 0 && now - announcedNanos < ANNOUNCED_NANOS_MAX) {
+        if (announcedNanos != 0 && now - announcedNanos < ANNOUNCED_NANOS_MAX && !changes.rollsBack()) {
             return () -> {};
         }
         announcedNanos = now;
         changes.plan(changes.call.ownChanges(), false);
-        return () -> CommitListeners.await(changes.call.ownChanges().announce());
+        return () -> CommitListeners.announce(changes.call.ownChanges());
     }
 
     /** An exception rolls the transaction back. The change itself reports any failure but an outage. */
@@ -222,6 +222,11 @@ final class MethodTransaction implements CommitListeners.Listener {
         try {
             Stages.join(sent);
         } catch (RuntimeException e) {
+            if (change.cache().results.isLocal() && Outage.isTemporary(e)) {
+                // The leader has the announcement, and an exception would suggest a rollback.
+                change.cache().failedAfterCommit("a change", e);
+                return;
+            }
             try {
                 change.failed().accept(e);
             } catch (RuntimeException rethrown) {

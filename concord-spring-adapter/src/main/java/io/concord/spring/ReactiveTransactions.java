@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.ChangedCaches;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import java.util.Collections;
@@ -106,7 +107,7 @@ final class ReactiveTransactions implements TransactionSynchronization, Ordered 
         return (known == null ? Mono.empty() : known.beforeCommit(all)).then(Mono.defer(() -> {
             collect();
             all.beforeCommit();
-            return after(all.announce());
+            return after(ChangedCaches.whenCommittable(all));
         }));
     }
 

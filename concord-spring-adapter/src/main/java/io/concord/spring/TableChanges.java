@@ -37,11 +37,11 @@ public final class TableChanges {
             }
         }
 
-        /** Call it before the database commits. With {@code on-unavailable=fail}, it throws during an outage, after the end. */
+        /** Call it before the database commits. With {@code on-unavailable=fail} or {@code rollback}, it throws during an outage, after the end. */
         public void announce() {
             try {
                 changes.beforeCommit();
-                CommitListeners.await(changes.announce());
+                CommitListeners.announce(changes);
             } catch (RuntimeException e) {
                 changes.end(CacheTransaction.Outcome.ROLLED_BACK, part -> {});
                 throw e;

@@ -278,7 +278,7 @@ final class Transactions implements TransactionSynchronization, ApplicationCallb
         completing = true;
         if (changes != null) {
             ObservedWait.beforeCommit(changes).run(changes::beforeCommit);
-            CommitListeners.await(changes.announce());
+            CommitListeners.announce(changes);
         }
         announcements.forEach(Runnable::run);
     }

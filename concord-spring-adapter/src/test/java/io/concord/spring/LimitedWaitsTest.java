@@ -4,7 +4,7 @@ import static io.concord.spring.LocalInstances.LOCAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;
@@ -230,14 +230,20 @@ class LimitedWaitsTest {
     void a_lease_prevents_an_outage_and_ends_it() {
         var cache = warm(instances.start(), "prices");
         var unprobed = new Outage(CompletableFuture::new);
-        var policy = new OutagePolicy("prices", cache.methods.mode().orElseThrow(), unprobed) {
+        var availability = new Availability("prices", cache.methods.mode().orElseThrow(), unprobed);
+        var policy = new Availability.Policy() {
+            @Override
+            public Availability availability() {
+                return availability;
+            }
+
             @Override
             public void notStored(Throwable failure) {}
         };
         cache.getNativeCache().results(policy);
         var timeout = new UnavailableException("the timeout has expired", null);
 
-        assertThat(policy.noteOutage(timeout)).isTrue();
+        assertThat(availability.note(timeout)).isTrue();
         assertThat(unprobed.isPresent()).isFalse();
         unprobed.began("prices", timeout);
         assertThat(policy.isOffline()).isFalse();

@@ -265,6 +265,13 @@ class MonitoringIT {
             if (selector.metric().equals("up")) {
                 continue;
             }
+            if (selector.metric().startsWith("cache_")) {
+                assertThat(file("docs/reference/cache-metrics.md"))
+                        .as("meters of applications in %s", where)
+                        .content()
+                        .contains("| `" + selector.metric().replace('_', '.') + "` |");
+                continue;
+            }
             var found = scrape.samples(selector.metric());
             assertThat(found).as("%s in %s", selector.metric(), where).isNotEmpty();
             found.forEach(sample -> labels.addAll(sample.labels().keySet()));

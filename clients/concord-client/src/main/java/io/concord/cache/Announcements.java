@@ -14,24 +14,29 @@ import java.util.function.BiFunction;
 /** The open announcements of one call or transaction, by their relays. Thread-safe. */
 final class Announcements {
     private final Map<Relay, List<Announcement>> open = new LinkedHashMap<>();
-    private final BiFunction<Relay, List<PlannedEviction>, Announcement> beforeCommit;
+    private final boolean blocks;
     private boolean isOver;
 
     Announcements() {
-        this(Relay::announce);
+        this(false);
     }
 
-    Announcements(BiFunction<Relay, List<PlannedEviction>, Announcement> beforeCommit) {
-        this.beforeCommit = beforeCommit;
+    Announcements(boolean blocks) {
+        this.blocks = blocks;
     }
 
     /** Returns an empty object for the next transaction, which announces in the same way. */
     Announcements next() {
-        return new Announcements(beforeCommit);
+        return new Announcements(blocks);
     }
 
     CompletionStage<?> addBeforeCommit(List<PlannedEviction> changes) {
-        return add(changes, beforeCommit);
+        return add(changes, blocks ? Relay::blockForCommit : Relay::announce);
+    }
+
+    /** Returns whether a commit needs its announcement even while no instance dies. */
+    boolean blocks() {
+        return blocks;
     }
 
     synchronized boolean isEmpty() {

@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.cache.store.Relay;
 import io.concord.cache.store.ResultStore.Held;
 import io.concord.cache.store.ResultStore.Put;
@@ -111,7 +111,7 @@ public final class CacheChange {
             if (needsNoAttempt && change.cache.postpone(change.scope)) {
                 change.value = null;
                 change.isSent = true;
-                change.first.completeExceptionally(OutagePolicy.notSent());
+                change.first.completeExceptionally(Availability.notSent());
             } else {
                 rest.add(change);
             }

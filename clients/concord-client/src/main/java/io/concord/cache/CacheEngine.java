@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.cache.local.LocalCaches;
 import io.concord.cache.local.LocalEntries;
 import io.concord.cache.local.LocalSearch;
@@ -32,7 +32,7 @@ public final class CacheEngine {
     private final SetupResolver settings;
     private final LocalCaches localCaches;
     private final EvictionRetries evictionRetries;
-    private final WaitLimit readLimit;
+    private final Availability.Connection waits;
     private volatile @Nullable Subscription subscription;
 
     /** The caches of a manager share the last three arguments. */
@@ -42,13 +42,13 @@ public final class CacheEngine {
             SetupResolver settings,
             LocalCaches localCaches,
             EvictionRetries evictionRetries,
-            WaitLimit readLimit) {
+            Availability.Connection waits) {
         this.cache = cache;
         this.wiring = wiring;
         this.settings = settings;
         this.localCaches = localCaches;
         this.evictionRetries = evictionRetries;
-        this.readLimit = readLimit;
+        this.waits = waits;
     }
 
     /** Returns the entrance for one adapter. The steps of {@code background} must run on the threads of the manager. */
@@ -63,10 +63,8 @@ public final class CacheEngine {
                 cache, background, policy.keyPrefix(), localCaches.stamps(), settings.keepsEntries());
         var local = localEntries(cluster, settings.mode(policy), setup);
         var state = new ResultState(
-                local == null ? cluster : local, policy, evictionRetries, readLimit, EnumSet.allOf(Safeguard.class));
-        if (policy instanceof OutagePolicy rule) {
-            rule.followLease(localCaches::isLeased);
-        }
+                local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
+        state.availability.followLease(localCaches::isLeased);
         if (local == null) {
             settings.noteShared();
             wiring.store().opening().endDelay();
@@ -92,6 +90,10 @@ public final class CacheEngine {
             return null;
         }
         return new LocalEntries(cluster, subscription(), setup, mode.onUnavailable() == OnUnavailable.STALE);
+    }
+
+    public int unsentEvictions() {
+        return evictionRetries.count(cache.getName());
     }
 
     public boolean hasLocalValues() {

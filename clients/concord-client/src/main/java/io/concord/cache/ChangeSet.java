@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -56,8 +57,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     /** The changes that the next announcement includes, although the set does not have them yet. */
     private final Set<Delivery.Planned> planned = new LinkedHashSet<>();
 
-    /** Fails in an outage. */
-    private CompletionStage<?> awaitedAnnouncement = Stages.DONE;
+    private CommitWait commitWait = CommitWait.NONE;
 
     private boolean hasAnnounced;
     private boolean hasPrivateState;
@@ -92,7 +92,7 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     /** Returns a set that removes its local values from all instances before the commit, and keeps them out until its end. */
     public static ChangeSet blocking() {
-        return new ChangeSet(new Announcements(Relay::blockForCommit));
+        return new ChangeSet(new Announcements(true));
     }
 
     static ChangeSet of(CacheTransaction transaction) {
@@ -294,7 +294,10 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
             shrink();
             unsent = changes.values().stream().filter(change -> !change.isSent).toList();
             changes.values().stream()
-                    .filter(change -> change.isSent && change.isRelayed() && !change.cache.policy.isOffline())
+                    .filter(change -> change.isSent
+                            && (change.cache.availability.rollsBack()
+                                    || (change.isRelayed() && !change.cache.policy.isOffline())))
+                    .filter(change -> !(change.scope instanceof Scope.Tagged))
                     .forEach(change ->
                             planned.add(new Delivery.Planned(change.cache, change.scope, change.isCertain())));
         }
@@ -303,28 +306,36 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
 
     @Override
     public CompletionStage<?> announce() {
-        return announceOrFail().handle((arrived, failure) -> true);
+        return sendFirst(List.of()).ended();
     }
 
     @Override
     public CompletionStage<?> announceOrFail() {
-        return sendFirst(List.of());
+        return sendFirst(List.of()).arrived();
     }
 
-    private CompletionStage<?> sendFirst(List<CacheChange> unsent) {
+    @Override
+    public CompletionStage<?> whenCommittable() {
+        return sendFirst(List.of()).whenCommittable();
+    }
+
+    private CommitWait sendFirst(List<CacheChange> unsent) {
         List<Delivery.Planned> due;
         synchronized (this) {
             due = List.copyOf(planned);
             planned.clear();
             if (due.isEmpty() && unsent.isEmpty()) {
-                return awaitedAnnouncement;
+                return commitWait;
             }
             hasAnnounced = true;
         }
+        var caches = new ArrayList<ResultState>();
+        unsent.forEach(change -> caches.add(change.cache));
+        due.forEach(change -> caches.add(change.cache()));
         var sent = Delivery.first(unsent, due, announcements);
         synchronized (this) {
-            awaitedAnnouncement = due.isEmpty() ? awaitedAnnouncement : sent;
-            return awaitedAnnouncement;
+            commitWait = commitWait.and(sent, caches);
+            return commitWait;
         }
     }
 
@@ -435,21 +446,24 @@ public final class ChangeSet implements CacheTransaction.Changes, ChangedCaches 
     /** A change whose caller does not wait for it any more leaves its failure to the policy. */
     private CompletionStage<?> sendLast(List<CacheChange> due) {
         Announcements ended;
-        CompletionStage<?> announcing;
+        CommitWait announcing;
         synchronized (this) {
             ended = announcements;
-            announcing = awaitedAnnouncement.handle((arrived, failure) -> true);
+            announcing = commitWait;
             announcements = ended.next();
-            awaitedAnnouncement = Stages.DONE;
+            commitWait = CommitWait.NONE;
             hasAnnounced = false;
             planned.clear();
         }
         var unawaited = due.stream()
                 .filter(change -> !change.isAwaited || change.isSent)
                 .toList();
-        var ends = Delivery.last(due, ended, announcing);
-        return Stages.all(
-                unawaited, change -> change.cache.policy.atTransactionEnd(ends.getOrDefault(change, Stages.DONE)));
+        var ends = Delivery.last(due, ended, announcing.ended());
+        return CompletableFuture.allOf(
+                Stages.all(
+                        unawaited,
+                        change -> change.cache.policy.atTransactionEnd(ends.getOrDefault(change, Stages.DONE))),
+                announcing.afterCommit(ends.values()).toCompletableFuture());
     }
 
     /** Makes a large set fit into one batch, by clearing the caches that may lose entries and have no puts. */

@@ -1,9 +1,10 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.cache.store.Relay;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
+import io.concord.jcache.api.Outage;
 import io.concord.spi.Failures;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -56,7 +57,7 @@ final class Delivery {
         var ended = evicted.toCompletableFuture().copy();
         announcing.thenRun(() -> {
             if (changes.stream().allMatch(change -> change.cache.policy.isOffline())) {
-                ended.completeExceptionally(OutagePolicy.notSent());
+                ended.completeExceptionally(Availability.notSent());
             }
         });
         return ended;
@@ -70,16 +71,51 @@ final class Delivery {
      */
     static CompletionStage<?> first(List<CacheChange> changes, List<Planned> planned, Announcements announcements) {
         var delivery = new Delivery(CacheChange.postponeInOutage(changes), false, announcements);
-        if (areRelayed(delivery.changes, planned)) {
-            return delivery.announceOnly(planned);
+        boolean mustRollBack = changes.stream()
+                        .anyMatch(change ->
+                                change.cache.availability.rollsBack() && change.first.isCompletedExceptionally())
+                || planned.stream()
+                        .anyMatch(one -> one.cache().availability.rollsBack()
+                                && one.cache().policy.isOffline());
+        var sent = delivery.sendFirst(mustRollBack ? List.of() : planned);
+        delivery.limitWaits(sent);
+        return mustRollBack ? CompletableFuture.failedFuture(Availability.notSent()) : sent;
+    }
+
+    private CompletionStage<?> sendFirst(List<Planned> planned) {
+        if (areRelayed(changes, planned)) {
+            return announceOnly(planned);
         }
-        var free = delivery.whenFree();
+        var free = whenFree();
         var done = new CompletableFuture<Boolean>();
-        delivery.start(() -> delivery.announce(planned, free).whenComplete((sent, failure) -> {
-            delivery.noteOutage(planned, failure);
-            Stages.complete(done, true, failure);
+        start(() -> announce(planned, free).whenComplete((sent, failure) -> {
+            noteOutage(planned, failure);
+            var unsent = failures.values().stream().filter(Outage::isTemporary).findAny();
+            Stages.complete(done, true, failure != null ? failure : unsent.orElse(null));
         }));
         return done;
+    }
+
+    /** An announcement matters only if this instance dies. So a change that tolerates outages does not hold up its commit for long. */
+    private void limitWaits(CompletionStage<?> sent) {
+        if (announcements.blocks() || sent.toCompletableFuture().isDone()) {
+            return;
+        }
+        var tolerant = changes.stream()
+                .filter(change -> change.cache.store.isLocal() && !change.cache.availability.failsChanges())
+                .filter(change -> change.isRelayed() || !change.cache.store.isLeased())
+                .toList();
+        if (!tolerant.isEmpty()) {
+            tolerant.get(0)
+                    .cache
+                    .availability
+                    .limitAlways(sent.thenApply(arrived -> true), false)
+                    .thenAccept(hasArrived -> {
+                        if (!hasArrived) {
+                            tolerant.forEach(change -> change.first.complete(false));
+                        }
+                    });
+        }
     }
 
     private static boolean areRelayed(List<CacheChange> changes, List<Planned> planned) {
@@ -113,8 +149,8 @@ final class Delivery {
 
     /** After an announcement has timed out, the evictions do not wait again. */
     private void noteOutage(List<Planned> planned, @Nullable Throwable failure) {
-        planned.forEach(one -> one.cache().outage.note(failure));
-        changes.forEach(change -> change.cache.outage.note(failure));
+        planned.forEach(one -> one.cache().availability.note(failure));
+        changes.forEach(change -> change.cache.availability.note(failure));
     }
 
     private CompletionStage<?> sendAnnouncements(List<Planned> planned) {

@@ -17,6 +17,8 @@ import java.util.function.IntConsumer;
 
 /** Remembers the evictions that a manager's failed changes leave behind, and resends them together until they arrive. Thread-safe. */
 public final class EvictionRetries {
+    private static final System.Logger LOG = System.getLogger(EvictionRetries.class.getName());
+
     /** More remembered evictions of one cache than this become one clear. */
     static final int FAILED_MAX = 1_000;
 
@@ -28,6 +30,7 @@ public final class EvictionRetries {
     private final Set<Failed> affected = new LinkedHashSet<>();
     private CompletableFuture<?> sending = Stages.DONE;
     private boolean isRetrying;
+    private long warnedMinute = Long.MIN_VALUE;
 
     // The progress outlives a failure, so that the evictions also end under a rate limit.
     private final Set<Eviction> arrived = ConcurrentHashMap.newKeySet();
@@ -63,6 +66,9 @@ public final class EvictionRetries {
                     addOrClear(scope);
                 }
                 isEmpty = false;
+                if (affected.isEmpty()) {
+                    warnOfUnsent(store);
+                }
                 if (affected.add(this)) {
                     unsettled.accept(1);
                 }
@@ -92,13 +98,12 @@ public final class EvictionRetries {
                 evictions.put(scope, new Eviction(store, scope, new Object()));
             } else if (!hasOverflown) {
                 hasOverflown = true;
-                System.getLogger(EvictionRetries.class.getName())
-                        .log(
-                                System.Logger.Level.ERROR,
-                                "cache '" + store.name() + "' can hold stale values: more than "
-                                        + FAILED_WITHOUT_CLEAR_MAX
-                                        + " keys have changed during an outage, and evictable=false forbids a clear."
-                                        + " Clear the cache yourself if its values can be loaded again");
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "cache '" + store.name() + "' can hold stale values: more than "
+                                + FAILED_WITHOUT_CLEAR_MAX
+                                + " keys have changed during an outage, and evictable=false forbids a clear."
+                                + " Clear the cache yourself if its values can be loaded again");
             }
         }
 
@@ -108,11 +113,32 @@ public final class EvictionRetries {
         }
     }
 
+    /** Returns the number of remembered evictions of a cache. */
+    synchronized int count(String cache) {
+        return affected.stream()
+                .filter(failed -> failed.store.name().equals(cache))
+                .mapToInt(failed -> failed.evictions.size())
+                .sum();
+    }
+
     private synchronized void retryLater(ResultStore timer) {
         isRetrying = !affected.isEmpty();
         if (isRetrying) {
             timer.after(RETRY_NANOS, () -> send().whenComplete((sent, failure) -> retryLater(timer)));
         }
+    }
+
+    /** Logs once a minute at most. */
+    private void warnOfUnsent(ResultStore store) {
+        long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
+        if (warnedMinute == minute) {
+            return;
+        }
+        warnedMinute = minute;
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "cache '" + store.name() + "': an eviction has not reached the cluster, and will be resent."
+                        + " If its data has changed, other instances can return stale values until then. The meter cache.unsent.evictions counts such evictions");
     }
 
     /** Joins the attempt under way, or starts one. Fails if the cluster does not confirm the evictions. */

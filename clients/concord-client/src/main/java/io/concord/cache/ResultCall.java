@@ -82,7 +82,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
             return CompletableFuture.completedFuture(
                     own.put() == null ? null : own.put().read());
         }
-        return cache.outage
+        return cache.availability
                 .limit(load.value().isUnchangedSince(load.stamp()), false)
                 .handle((unchanged, failure) -> {
                     if (failure != null) {
@@ -184,7 +184,7 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
     /** A read that has given up can leave the stamp 0, with which the cluster would check nothing. */
     private CompletionStage<FillResult> replace(EntrySlot slot, Object value, long stamp) {
         var tags = cache.policy.tags(slot.key(), value);
-        return stamp != 0 || cache.store.isLocal() || !cache.outage.isLimited()
+        return stamp != 0 || cache.store.isLocal() || !cache.availability.limitsReads()
                 ? slot.fill(value, tags, stamp, true)
                 : cache.store
                         .whenOpen()
@@ -319,6 +319,25 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
                         : CompletableFuture.completedFuture(filled));
     }
 
+    /** Like {@link #create}, for a local cache that tolerates outages. Without a lease, the call is a read and a load. */
+    CompletionStage<FillResult> createOrLoad(
+            EntrySlot slot, Object value, Supplier<CompletionStage<FillResult>> write) {
+        var fixed = new ResultCall(cache, new CallContext.Fixed(call, call.transaction()), hasDirectPuts);
+        var created = cache.store.isLeased()
+                ? create(slot, value, write)
+                : read(slot).thenCompose(found -> {
+                    if (found.value() != null) {
+                        return CompletableFuture.completedFuture(new FillResult(false, found.value()));
+                    }
+                    return found.loadOwner() == LoadOwner.OFFLINE || cache.policy.isOffline()
+                            ? fixed.fill(slot, value, cache.store.stamp())
+                            : fixed.create(slot, value, write);
+                });
+        return created.exceptionallyCompose(failure -> cache.availability.toleratesRead(failure)
+                ? CompletableFuture.completedFuture(FillResult.NOTHING)
+                : CompletableFuture.failedFuture(failure));
+    }
+
     public CompletionStage<Boolean> evict(EntrySlot slot) {
         boolean hasOwnPut = ownState(slot).put() != null;
         var evicted = submit(CacheChange.evicting(cache, slot.scope(), slot::remove));
@@ -335,8 +354,8 @@ public record ResultCall(ResultState cache, CallContext call, boolean hasDirectP
         var transaction = call.transaction();
         if (transaction != null
                 && !transaction.open().hasEnded()
-                && !cache.policy.isOffline()
-                && !cache.outage.isPresent()) {
+                && (cache.availability.rollsBack()
+                        || (!cache.policy.isOffline() && !cache.availability.isInOutage()))) {
             ChangeSet.of(transaction).plan(new Delivery.Planned(cache, scope, isCertain));
         }
     }

@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.cache.store.OwnWrites;
 import io.concord.cache.store.ResultStore;
 import io.concord.cache.store.ResultStore.EntrySlot;
@@ -34,7 +34,7 @@ public final class ResultState implements OwnWrites {
 
     final ResultStore store;
     final ResultPolicy policy;
-    public final OutageRules outage;
+    public final Availability availability;
 
     /** Keys whose last value could not be stored. */
     final Set<Scope> unstored = ConcurrentHashMap.newKeySet();
@@ -62,15 +62,15 @@ public final class ResultState implements OwnWrites {
     private final AtomicBoolean hasExplainedDroppedLoads = new AtomicBoolean();
 
     ResultState(ResultStore store, ResultPolicy policy, EvictionRetries evictionRetries) {
-        this(store, policy, evictionRetries, WaitLimit.forCluster(), EnumSet.allOf(Safeguard.class));
+        this(store, policy, evictionRetries, new Availability.Connection(), EnumSet.allOf(Safeguard.class));
     }
 
-    /** The caches of a manager share the retries and the limit. */
+    /** The caches of a manager share the retries and the connection. */
     ResultState(
             ResultStore store,
             ResultPolicy policy,
             EvictionRetries evictionRetries,
-            WaitLimit readLimit,
+            Availability.Connection waits,
             Set<Safeguard> safeguards) {
         this.store = store;
         this.policy = policy;
@@ -79,7 +79,7 @@ public final class ResultState implements OwnWrites {
             unsettled.addAndGet(step);
             unapplied.addAndGet(step);
         });
-        this.outage = new OutageRules(store, policy, readLimit);
+        this.availability = Availability.of(policy, store, waits);
     }
 
     @Override
@@ -111,12 +111,16 @@ public final class ResultState implements OwnWrites {
         return !awaitedByReads.concern(scope) && failed.isEmpty();
     }
 
+    boolean hasUnsent() {
+        return !failed.isEmpty();
+    }
+
     /** Does not count the read. */
     CompletionStage<ReadResult> read(EntrySlot slot, Supplier<CompletionStage<ReadResult>> read) {
         Supplier<CompletionStage<ReadResult>> whole = () -> readWithoutLimit(slot, read);
         return !isApplied(slot.scope()) && store.isLeased()
-                ? outage.readAfterChanges(whole, () -> new ReadResult(null, LoadOwner.OFFLINE))
-                : outage.read(whole, () -> skip(slot));
+                ? availability.readAfterChanges(whole, () -> new ReadResult(null, LoadOwner.OFFLINE))
+                : availability.read(whole, () -> skip(slot));
     }
 
     /** Answers a read without the cluster. */
@@ -154,7 +158,7 @@ public final class ResultState implements OwnWrites {
     }
 
     private CompletionStage<?> whenApplied(Scope scope) {
-        return outage.after(awaitedByReads.ended(scope)).thenCompose(ended -> failed.resend());
+        return availability.after(awaitedByReads.ended(scope)).thenCompose(ended -> failed.resend());
     }
 
     /** Runs the write of a loaded value. Its failure goes only to the policy. */
@@ -174,7 +178,7 @@ public final class ResultState implements OwnWrites {
             }
             return failure == null ? filled : FillResult.NOTHING;
         });
-        return outage.limit(ended, FillResult.NOTHING);
+        return availability.limit(ended, FillResult.NOTHING);
     }
 
     /**
@@ -199,7 +203,7 @@ public final class ResultState implements OwnWrites {
                 entry,
                 whenApplied(entry)
                         .thenCompose(applied -> write.get())
-                        .whenComplete((done, failure) -> outage.note(failure)));
+                        .whenComplete((done, failure) -> availability.note(failure)));
     }
 
     private <T> CompletionStage<T> track(Scope scope, CompletionStage<T> write) {
@@ -214,19 +218,19 @@ public final class ResultState implements OwnWrites {
     /** Like {@link #change}, for a write that is not part of a {@link Delivery}. In an outage, only its key is remembered. */
     <T> CompletionStage<T> changeOrPostpone(Scope scope, Supplier<CompletionStage<T>> write) {
         return policy.isOffline() && postpone(scope)
-                ? CompletableFuture.failedFuture(OutagePolicy.notSent())
+                ? CompletableFuture.failedFuture(Availability.notSent())
                 : change(scope, write);
     }
 
     /** Remembers a change as an eviction during an outage. Returns false if the caller must send it. */
     boolean postpone(Scope scope) {
-        if (!outage.isPresent() || !store.allowsDelay()) {
+        if (!availability.isInOutage() || !store.allowsDelay()) {
             return false;
         }
         changeListener.accept(scope);
         evictLater(scope);
         // If the outage has just ended, the recovery may not have seen this eviction.
-        return outage.isPresent();
+        return availability.isInOutage();
     }
 
     /** Like {@link #change}, for a write that stores no value. */
@@ -248,7 +252,7 @@ public final class ResultState implements OwnWrites {
 
     /** Tells once how a transaction that only reads can keep its loads. */
     void explainDroppedLoads() {
-        if (policy instanceof OutagePolicy && !hasExplainedDroppedLoads.getAndSet(true)) {
+        if (policy instanceof Availability.Policy && !hasExplainedDroppedLoads.getAndSet(true)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "cache '" + store.name() + "': a rollback has dropped the values that its transaction had loaded,"
@@ -269,7 +273,7 @@ public final class ResultState implements OwnWrites {
         var ended = Stages.of(write)
                 .whenComplete((done, failure) -> {
                     store.stamp();
-                    outage.note(failure);
+                    availability.note(failure);
                 })
                 .exceptionallyCompose(failure ->
                         removeAfter(failure, scope).thenCompose(removed -> CompletableFuture.failedFuture(failure)));
@@ -295,13 +299,14 @@ public final class ResultState implements OwnWrites {
 
     /** Completes when a write can go out at once, and cannot overtake an earlier one of this instance that it depends on. */
     CompletionStage<?> whenFree(Scope scope, boolean stores) {
-        var earlier = outage.after((stores ? writes : storing).ended(scope)).toCompletableFuture();
+        var earlier =
+                availability.after((stores ? writes : storing).ended(scope)).toCompletableFuture();
         // Notices act in the order of their start, so none waits for the confirmation of another.
         var free = earlier.isDone()
                 ? earlier
                 : store.whenRouted()
-                        .thenCompose(
-                                routed -> store.relay() == null ? earlier : outage.after(store.whenEvictionsStarted()));
+                        .thenCompose(routed ->
+                                store.relay() == null ? earlier : availability.after(store.whenEvictionsStarted()));
         return free.thenCompose(ended -> store.whenOpen());
     }
 
@@ -310,7 +315,7 @@ public final class ResultState implements OwnWrites {
         if (store.stamp() == 0) {
             changeListener.accept(Scope.ALL);
         }
-        return outage.after(awaitedByReads.ended(Scope.ALL));
+        return availability.after(awaitedByReads.ended(Scope.ALL));
     }
 
     public void evictLater(Scope scope) {

@@ -1,5 +1,6 @@
 package io.concord.cache;
 
+import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.CommitSteps;
 import io.concord.cache.internal.DatabaseSession;
 import io.concord.cache.internal.LeaseWait;
@@ -129,7 +130,7 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
 
     @Override
     public CompletionStage<?> whenReadyOrLate() {
-        return state().outage.limit(whenReady().thenApply(ready -> true), false);
+        return state().availability.limit(whenReady().thenApply(ready -> true), false);
     }
 
     private ResultCall rules() {
@@ -326,12 +327,15 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
 
     @Override
     public CompletionStage<?> whenReachable() {
+        if (policy().isOffline()) {
+            return CompletableFuture.failedFuture(Availability.notSent());
+        }
         var store = state().store;
         return store.whenRouted()
                 .thenCompose(routed -> store.relay() != null
                         ? Stages.DONE
                         : entries().stamps().fetch().thenApply(answered -> true))
-                .whenComplete((done, failure) -> state().outage.note(failure));
+                .whenComplete((done, failure) -> state().availability.note(failure));
     }
 
     @Override
@@ -361,10 +365,10 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
 
     @Override
     public CompletionStage<?> refreshStamp() {
-        return policy().isOffline() || state().outage.isPresent()
+        return policy().isOffline() || state().availability.isInOutage()
                 ? CompletableFuture.completedFuture(false)
                 : values().refreshStamp()
-                        .whenComplete((done, failure) -> state().outage.note(failure))
+                        .whenComplete((done, failure) -> state().availability.note(failure))
                         .handle((done, failure) -> failure == null || policy().isMiss(Failures.cause(failure)));
     }
 
@@ -394,11 +398,17 @@ final class Results implements CachedResults, ResultParts.Source, LocalHits.Sour
 
     @Override
     public CompletionStage<@Nullable Object> putIfAbsent(Object key, Object value) {
+        if (state().availability.rollsBack() && policy().isOffline()) {
+            return CompletableFuture.failedFuture(Availability.notSent());
+        }
         var tags = policy().tags(key, value);
         try {
             var values = values();
             var slot = values.slotToCreate(key, steps(), call);
-            return rules().create(slot, value, () -> values.create(slot, value, tags))
+            Supplier<CompletionStage<FillResult>> write = () -> values.create(slot, value, tags);
+            return (isLocal() && !state().availability.failsChanges()
+                            ? rules().createOrLoad(slot, value, write)
+                            : rules().create(slot, value, write))
                     .thenApply(FillResult::existing);
         } catch (UnsupportedKeyException e) {
             return CompletableFuture.failedFuture(e);

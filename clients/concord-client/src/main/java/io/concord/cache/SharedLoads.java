@@ -190,7 +190,7 @@ public final class SharedLoads {
 
         /** Waits in vain only once. Releases a claim that arrives after that, because other instances would wait for it. */
         private CompletableFuture<ReadResult> read() {
-            if (wasUnanswered && state.outage.isClusterLate() && !store.isLeased()) {
+            if (wasUnanswered && state.availability.isClusterLate() && !store.isLeased()) {
                 return CompletableFuture.completedFuture(state.skip(slot));
             }
             var granted = new CompletableFuture<Boolean>();
@@ -229,7 +229,7 @@ public final class SharedLoads {
                     && !state.unstored.contains(slot.scope())) {
                 long pause = Math.min(POLL_NANOS_MAX, POLL_NANOS_MIN + waitedNanos / 4);
                 waitedNanos += pause;
-                return endOf(new CompletableFuture<>(), pause).thenCompose(over -> ask());
+                return store.endsWithin(new CompletableFuture<>(), pause).thenCompose(over -> ask());
             }
             if ((loadOwner == LoadOwner.UNDECIDED || loadOwner == LoadOwner.OTHER_CALLER)
                     && !askedAgain
@@ -267,7 +267,7 @@ public final class SharedLoads {
         private CompletionStage<Object> join(Load load, LoadOwner loadOwner) {
             var unchanged = store.stamp() == load.stamp && loadOwner != LoadOwner.OFFLINE;
             var unproven = loadOwner == LoadOwner.OFFLINE || loadOwner == LoadOwner.EACH_INSTANCE;
-            return endOf(load.result, LOCAL_WAIT_NANOS - load.ageNanos())
+            return store.endsWithin(load.result, LOCAL_WAIT_NANOS - load.ageNanos())
                     .thenCompose(ended -> !ended
                             ? ask()
                             : load.result.thenCompose(result -> unchanged
@@ -338,16 +338,5 @@ public final class SharedLoads {
                 release();
             }
         }
-    }
-
-    /** Completes with true when the stage ends, or with false when the time is over. */
-    private CompletionStage<Boolean> endOf(CompletionStage<?> stage, long nanos) {
-        var ended = new CompletableFuture<Boolean>();
-        var alarm = store.after(nanos, () -> ended.complete(false));
-        stage.whenComplete((done, failure) -> {
-            alarm.run();
-            ended.complete(true);
-        });
-        return ended;
     }
 }

@@ -44,7 +44,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         super(open);
         this.manager = manager;
         this.engine = new CacheEngine(
-                this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries, manager.readLimit);
+                this, open.wiring(), open.settings(), manager.localCaches, manager.evictionRetries, manager.waits);
     }
 
     /** Takes the place of a cache that has not been returned to its creator yet. */
@@ -338,5 +338,10 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         open.settings().addExpiry(policy);
         open.wiring().expiry().use(open.settings().current().expiry());
         open.wiring().warnIfNearCacheIsUnused();
+    }
+
+    @Override
+    public int unsentEvictions() {
+        return engine.unsentEvictions();
     }
 }

@@ -1,7 +1,7 @@
 package io.concord.jcache;
 
 import io.concord.cache.EvictionRetries;
-import io.concord.cache.WaitLimit;
+import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.OutageSource;
 import io.concord.cache.local.LocalCaches;
 import io.concord.cache.near.Borrower;
@@ -62,7 +62,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     private static final EntryName PING = new EntryName(Namespace.DEFAULT, new Key("concord-ping"));
 
     final EvictionRetries evictionRetries = new EvictionRetries();
-    final WaitLimit readLimit = WaitLimit.forCluster();
+    final Availability.Connection waits = new Availability.Connection();
     final Outage outage = new Outage(this::pingAsync);
     final LocalCaches localCaches;
     private final ConcordCachingProvider provider;
@@ -103,7 +103,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         this.threads = threads;
         this.localCaches = localCaches;
         if (environment.connection() instanceof HttpStoreConnection http) {
-            readLimit.extendFirstWhile(http::isUntroubled);
+            waits.extendFirstWhile(http::isUntroubled);
         }
         this.factory =
                 new CacheFactory(this, environment, threads, new Borrower(environment.connection(), threads.timer()));
@@ -384,7 +384,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     @Override
     public void followAvailability(BooleanSupplier answers) {
-        readLimit.extendWhile(answers);
+        waits.extendWhile(answers);
     }
 
     @Override

@@ -74,7 +74,7 @@ public record CacheOptions(
                         "it must be a size such as 512KB, 64MB or 1GB, or 0 for no limit"),
                 reopens,
                 Choice.of(sources, ClientKey.VALUES, "shared", "local"),
-                Choice.of(sources, ClientKey.ON_UNAVAILABLE, "fail", "miss", "stale"),
+                Choice.of(sources, ClientKey.ON_UNAVAILABLE, "fail", "rollback", "miss", "stale"),
                 Choice.of(
                         sources,
                         ClientKey.STALE_MAX_AGE,

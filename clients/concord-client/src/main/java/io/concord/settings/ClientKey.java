@@ -128,7 +128,7 @@ public enum ClientKey {
             "where cached methods and Hibernate keep their results: in the cluster (`shared`, the default), or in each instance (`local`)"),
     ON_UNAVAILABLE(
             "concord.client.on-unavailable",
-            "what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), or answer from memory (`stale`)"),
+            "what cached methods and Hibernate do in an outage: `fail` (default if shared), run the method (`miss`, default if local), run it but refuse changes (`rollback`), or answer from memory (`stale`)"),
     STALE_MAX_AGE(
             "concord.client.stale-max-age",
             "how long `stale` uses a value after it was last known to be current, such as `5s`; by default without a limit"),

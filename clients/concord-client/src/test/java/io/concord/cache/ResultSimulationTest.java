@@ -2,7 +2,7 @@ package io.concord.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CallContext;
@@ -48,22 +48,31 @@ class ResultSimulationTest {
     }
 
     /** An instance whose requests time out during the first minute. */
-    private final class CutOff extends OutagePolicy {
+    private final class CutOff implements Availability.Policy {
+        final Availability availability;
         final SimulatedCluster.Link link = cluster.new Link();
-        final ResultState state = new ResultState(link, this, new EvictionRetries());
-        final ResultCall call = new ResultCall(state, this);
+        final ResultState state;
+        final ResultCall call;
         final List<Long> waits = new ArrayList<>();
 
         CutOff(OnUnavailable choice) {
-            super("prices", new ResultMode(Values.SHARED, choice), new Outage(CompletableFuture::new));
+            availability = new Availability(
+                    "prices", new ResultMode(Values.SHARED, choice), new Outage(CompletableFuture::new));
+            state = new ResultState(link, this, new EvictionRetries());
+            call = new ResultCall(state, this);
             link.brokenUntilMillis = 60_000;
             link.timeoutMillis = 5_000;
             link.isSometimesFull = false;
         }
 
         @Override
+        public Availability availability() {
+            return availability;
+        }
+
+        @Override
         public boolean isMiss(Throwable failure) {
-            return isToleratedOutage(failure);
+            return availability.toleratesRead(failure);
         }
 
         @Override
@@ -88,7 +97,7 @@ class ResultSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MISS", "FAIL"})
+    @EnumSource(names = {"MISS", "FAIL", "ROLLBACK"})
     void each_change_of_a_busy_key_waits_for_one_timeout(OnUnavailable choice) {
         var instance = new CutOff(choice);
 
@@ -97,6 +106,19 @@ class ResultSimulationTest {
 
         assertThat(instance.waits).hasSize(500).allMatch(millis -> millis < 5_100);
         assertThat(instance.state.isSettled()).isTrue();
+    }
+
+    @Test
+    void the_cluster_is_late_after_half_a_second_and_an_outage_begins_with_a_failure() {
+        var instance = new CutOff(OnUnavailable.MISS);
+        var states = new ArrayList<Availability.State>();
+
+        instance.callAt(0, () -> instance.call.read(instance.link.slot(1)));
+        List.of(400, 500, 5_100).forEach(millis -> cluster.in(millis, () -> states.add(instance.availability.state())));
+        cluster.run();
+
+        assertThat(states)
+                .containsExactly(Availability.State.AVAILABLE, Availability.State.LATE, Availability.State.OUTAGE);
     }
 
     @Test

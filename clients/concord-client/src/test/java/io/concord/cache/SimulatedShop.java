@@ -1,6 +1,6 @@
 package io.concord.cache;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.cache.store.Scope;
 import io.concord.cache.store.Stages;
 import io.concord.jcache.api.CacheTransaction;
@@ -85,7 +85,8 @@ final class SimulatedShop {
         return over;
     }
 
-    private final class Instance extends OutagePolicy {
+    private final class Instance implements Availability.Policy {
+        private final Availability availability;
         private final Outage outage;
         private final SimulatedCluster.Link link = cluster.new Link();
         private final ResultState state;
@@ -96,9 +97,9 @@ final class SimulatedShop {
         private OptionalLong oldestData = OptionalLong.empty();
 
         Instance(Set<Safeguard> safeguards, Outage outage) {
-            super("prices", new ResultMode(Values.SHARED, OnUnavailable.MISS), outage);
+            availability = new Availability("prices", new ResultMode(Values.SHARED, OnUnavailable.MISS), outage);
             this.outage = outage;
-            state = new ResultState(link, this, new EvictionRetries(), WaitLimit.forCluster(), safeguards);
+            state = new ResultState(link, this, new EvictionRetries(), new Availability.Connection(), safeguards);
             call = new ResultCall(state, this);
             sharedLoads = new SharedLoads(state);
         }
@@ -106,6 +107,11 @@ final class SimulatedShop {
         @Override
         public Set<String> tags(Object key, Object value) {
             return Set.of("row:" + key);
+        }
+
+        @Override
+        public Availability availability() {
+            return availability;
         }
 
         @Override

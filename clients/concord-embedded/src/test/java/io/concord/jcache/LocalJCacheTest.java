@@ -273,6 +273,7 @@ class LocalJCacheTest {
         Cache<String, Integer> missing = open("timeout-millis=2000");
         Cache<String, Integer> stale = open("timeout-millis=2000", "on-unavailable=stale");
         Cache<String, Integer> failing = open("timeout-millis=2000", "on-unavailable=fail");
+        Cache<String, Integer> refusing = open("timeout-millis=2000", "on-unavailable=rollback");
         // The first request of a JVM can exceed this timeout. Its put then arrives later, as an eviction.
         await().atMost(LocalInstance.PATIENCE)
                 .ignoreException(UnavailableException.class)
@@ -287,6 +288,8 @@ class LocalJCacheTest {
                         () -> assertThatThrownBy(() -> failing.get("tea")).isInstanceOf(UnavailableException.class));
         assertThat(missing.getAndRemove("tea")).isNull();
         missing.put("milk", 2);
+        assertThat(refusing.get("milk")).isNull();
+        assertThatThrownBy(() -> refusing.remove("milk")).isInstanceOf(UnavailableException.class);
         assertThat(stale.get("tea")).isOne();
         outage.close();
 

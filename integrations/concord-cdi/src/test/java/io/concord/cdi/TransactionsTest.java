@@ -25,6 +25,7 @@ import javax.cache.annotation.CacheValue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The two rules for transactions, with a registry of the test. {@code CdiIT} has a real one. */
@@ -160,14 +161,15 @@ class TransactionsTest {
         });
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"fail", "rollback"})
     @SuppressWarnings("try")
-    void with_fail_an_outage_stops_the_commit() {
+    void an_outage_stops_the_commit(String choice) {
         var settings = Map.of(
                 "concord.client.values",
                 values,
                 "concord.client.on-unavailable",
-                "fail",
+                choice,
                 "concord.client.timeout-millis",
                 "1000");
         try (var application = Applications.start(settings, Prices.class, Registry.class);

@@ -81,6 +81,23 @@ class HibernateFailuresIT {
     }
 
     @Test
+    void with_rollback_an_instance_that_is_cut_off_reads_but_commits_no_change() throws IOException {
+        var reader = wallets.start(Map.of());
+        var writer = wallets.start(
+                Map.of("concord.client.on-unavailable", "rollback", "concord.client.timeout-millis", "1000"));
+        var id = wallets.add(reader, writer);
+
+        wallets.networkOf(writer).cut();
+
+        for (var change :
+                List.of(WalletChange.UPDATE, WalletChange.COLLECTION, WalletChange.HQL, WalletChange.UPDATE)) {
+            assertThatThrownBy(() -> change.commit(writer, id)).hasStackTraceContaining("io.concord.jcache.api.");
+            wallets.assertCurrent(id, reader);
+            wallets.assertCurrent(id, writer);
+        }
+    }
+
+    @Test
     void a_writer_that_stops_between_its_commit_and_its_eviction_leaves_no_old_row() throws Exception {
         var small = Map.of(
                 Wallets.PREFIX,

@@ -16,6 +16,18 @@ public interface ChangedCaches {
     /** Like {@link CacheTransaction#announce}, but fails in an outage. */
     CompletionStage<?> announceOrFail();
 
+    /**
+     * Announces the changes, and completes when the database may commit. With {@code on-unavailable=rollback}, it fails unless the cluster has
+     * the announcement. Otherwise it completes within half a second, because the transaction holds its connection and its locks.
+     */
+    CompletionStage<?> whenCommittable();
+
+    static CompletionStage<?> whenCommittable(CacheTransaction transaction) {
+        return transaction.changes() instanceof ChangedCaches changed
+                ? changed.whenCommittable()
+                : transaction.announce();
+    }
+
     /** Declares that the transaction has written nothing, so that its rollback need not drop its loads. */
     void keepLoads();
 }

@@ -1,6 +1,7 @@
 package io.concord.cache.store;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -114,6 +115,17 @@ public interface ResultStore extends Relay.Store {
 
     /** Runs a short task after a delay. Returns its cancellation. */
     Runnable after(long nanos, Runnable task);
+
+    /** Completes with true when the stage ends, or with false when the time is over. */
+    default CompletionStage<Boolean> endsWithin(CompletionStage<?> stage, long nanos) {
+        var ended = new CompletableFuture<Boolean>();
+        var alarm = after(nanos, () -> ended.complete(false));
+        stage.whenComplete((done, failure) -> {
+            alarm.run();
+            ended.complete(true);
+        });
+        return ended;
+    }
 
     /** Counts a call that began at this {@link System#nanoTime}. */
     void count(boolean hit, long sinceNanos);

@@ -178,4 +178,9 @@ public interface ConcordCache<K, V> extends Cache<K, V> {
     default ResultMode resultMode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
         return new ResultMode(Values.SHARED, onUnavailable.orElse(OnUnavailable.FAIL));
     }
+
+    /** Returns how many evictions of this instance have not reached the cluster. Other instances can return stale values until they are resent. */
+    default int unsentEvictions() {
+        return 0;
+    }
 }

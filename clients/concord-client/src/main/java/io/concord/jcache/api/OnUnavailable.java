@@ -7,5 +7,7 @@ public enum OnUnavailable {
     /** The method runs. */
     MISS,
     /** Local values still answer, although they may be old. Otherwise the method runs. */
-    STALE
+    STALE,
+    /** Reads behave as with {@link #MISS}. A transaction that cannot announce its changes rolls back, and any other change throws. */
+    ROLLBACK
 }

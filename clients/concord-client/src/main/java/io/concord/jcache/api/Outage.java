@@ -73,7 +73,8 @@ public final class Outage {
                                             + Failures.cause(failure).getMessage()
                                             + ". Until the client has a valid one,")
                             + " caches with on-unavailable=miss find nothing,"
-                            + " those with stale may return stale values, and evictions are delayed. First noticed by cache '"
+                            + " those with stale may return stale values, and evictions are delayed."
+                            + " So other instances can be stale, unless a cache has rollback or fail. First noticed by cache '"
                             + cache + "'",
                     Failures.cause(failure));
         }

@@ -6,7 +6,7 @@ public record ResultMode(Values values, OnUnavailable onUnavailable) {
         return values == Values.LOCAL;
     }
 
-    /** Returns whether calls fail during an outage. */
+    /** Returns whether even reads fail during an outage. */
     public boolean needsCluster() {
         return onUnavailable == OnUnavailable.FAIL;
     }

@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.OutageRules;
+import io.concord.cache.internal.Availability;
 import io.concord.cache.operation.RowRequests;
 import io.concord.core.model.Key;
 import io.concord.jcache.codec.Labelled;
@@ -82,7 +82,7 @@ final class BackgroundFills {
     }
 
     /** Returns a value that is not stored yet, if the cluster confirms by a read that it is still valid. */
-    @Nullable Labelled find(Object key, OutageRules outage) {
+    @Nullable Labelled find(Object key, Availability availability) {
         var fill = queued.get(key);
         if (fill == null) {
             return null;
@@ -92,7 +92,7 @@ final class BackgroundFills {
             return requests.changedSince(marks.stampFor(fill.start()))
                     .thenApply(changed -> marks.allows(fingerprint, fill.start()) && !changed.test(fingerprint));
         });
-        return Boolean.TRUE.equals(policy.await(outage.limit(valid, false), "reads from the database"))
+        return Boolean.TRUE.equals(policy.await(availability.limit(valid, false), "reads from the database"))
                 ? fill.value()
                 : null;
     }

@@ -164,7 +164,7 @@ final class RegionCache {
     /** A read of the entry would wait for its fill. */
     private @Nullable Object queued(Object key) {
         long since = System.nanoTime();
-        var value = fills.find(key, parts.state().outage);
+        var value = fills.find(key, parts.state().availability);
         if (value == null && !fills.isQueued(key)) {
             return results.get(key);
         }
@@ -254,7 +254,7 @@ final class RegionCache {
     <T> CompletableFuture<@Nullable T> limited(CompletionStage<T> step) {
         CompletionStage<Optional<T>> answered = step.thenApply(Optional::of);
         return parts.state()
-                .outage
+                .availability
                 .limit(answered, Optional.empty())
                 .toCompletableFuture()
                 .<@Nullable T>thenApply(result -> result.orElse(null));
@@ -387,7 +387,7 @@ final class RegionCache {
             changes.forEach(change -> parts.state().evictLater(change.scope));
             // If the outage has just ended, the recovery may not have seen these evictions.
             if (policy.isOffline()) {
-                return CompletableFuture.completedFuture(false);
+                return policy.postponed();
             }
         }
         changes.forEach(set::add);

@@ -65,8 +65,11 @@ final class RegionChanges {
         var old = keys().filter(key -> hasAll() || !row(key).isInsert).toList();
         var changes = new ArrayList<CacheChange>();
         boolean isRelayed = !old.isEmpty() && region.isRelayed(RegionPolicy.NOT_EVICTED);
-        if (old.isEmpty() || region.policy.isOffline() || isSent) {
+        if (old.isEmpty() || isSent) {
             return CompletableFuture.completedFuture(false);
+        }
+        if (region.policy.isOffline()) {
+            return region.policy.postponed();
         }
         isSent = true;
         for (var key : old) {

@@ -1,6 +1,6 @@
 package io.concord.jcache.hibernate;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.jcache.api.OnUnavailable;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
@@ -14,20 +14,33 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a failure means for one region. Only an outage with {@code on-unavailable=fail} reaches the application. */
-final class RegionPolicy extends OutagePolicy {
+/** Decides what a failure means for one region. Only an outage with {@code on-unavailable=fail} or {@code rollback} reaches the application. */
+final class RegionPolicy implements Availability.Policy {
     static final String NOT_EVICTED = "could not evict an entry";
 
     private static final System.Logger LOG = System.getLogger(RegionPolicy.class.getName());
 
+    private final String name;
+    private final Availability availability;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     RegionPolicy(String region, ResultMode wanted, Outage outage) {
-        super(region, wanted.needsCluster() ? wanted : new ResultMode(wanted.values(), OnUnavailable.MISS), outage);
+        this.name = region;
+        this.availability = new Availability(
+                name,
+                wanted.onUnavailable() != OnUnavailable.STALE
+                        ? wanted
+                        : new ResultMode(wanted.values(), OnUnavailable.MISS),
+                outage);
 
         if (wanted.onUnavailable() == OnUnavailable.STALE) {
             warnOnce("uses on-unavailable=miss instead of stale: Hibernate would write old rows back");
         }
+    }
+
+    @Override
+    public Availability availability() {
+        return availability;
     }
 
     /** The label of a value replaces the check of its type. */
@@ -55,8 +68,8 @@ final class RegionPolicy extends OutagePolicy {
 
     /** Logs a failure with its consequence, once for each kind. Returns whether the application may continue. */
     boolean tolerates(String consequence, Throwable failure) {
-        if (noteOutage(failure)) {
-            return isToleratedOutage(failure);
+        if (availability.note(failure)) {
+            return availability.toleratesRead(failure);
         }
         var cause = Failures.cause(failure);
         if (logged.add(consequence
@@ -66,6 +79,13 @@ final class RegionPolicy extends OutagePolicy {
             warnOnce(consequence + ": " + cause);
         }
         return true;
+    }
+
+    /** Returns the end of a change that an outage has postponed. */
+    CompletableFuture<?> postponed() {
+        return availability.rollsBack()
+                ? CompletableFuture.failedFuture(Availability.notSent())
+                : CompletableFuture.completedFuture(false);
     }
 
     void warnOnce(String fact) {
@@ -79,7 +99,7 @@ final class RegionPolicy extends OutagePolicy {
         try {
             return stage.toCompletableFuture().join();
         } catch (CompletionException e) {
-            if (tolerates(consequence, e)) {
+            if (tolerates(consequence, e) && !(consequence.equals(NOT_EVICTED) && availability.failsChange(e))) {
                 return null;
             }
             throw Failures.cause(e) instanceof RuntimeException unavailable ? unavailable : e;

@@ -196,6 +196,9 @@ final class TransactionContext implements CacheTransactionSynchronization {
         }
         if (!isDeferred) {
             evictChanges(false);
+            if (region.policy.isOffline()) {
+                region.policy.await(region.policy.postponed(), RegionPolicy.NOT_EVICTED);
+            }
         } else {
             observeEnding();
         }

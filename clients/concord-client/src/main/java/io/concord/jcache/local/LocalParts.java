@@ -85,8 +85,9 @@ public final class LocalParts<K, V> {
         if (policy.isOffline() || !results.isLocal()) {
             return false;
         }
-        var valid = state.outage.limit(contents.entries().whenValid(), false).toCompletableFuture();
-        policy.await(valid);
+        var valid =
+                state.availability.limit(contents.entries().whenValid(), false).toCompletableFuture();
+        policy.awaitRead(valid);
         return valid.exceptionally(tolerated -> false).getNow(false);
     }
 
@@ -106,7 +107,7 @@ public final class LocalParts<K, V> {
 
     /** Lets this instance catch up before an operation that reads no value. */
     void awaitLease() {
-        policy.await(((LeaseWait) results).whenReadyOrLate());
+        policy.awaitRead(((LeaseWait) results).whenReadyOrLate());
     }
 
     @Nullable V typed(@Nullable Object value) {

@@ -1,6 +1,6 @@
 package io.concord.jcache.local;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.ResultMode;
 import io.concord.jcache.api.UndecodableException;
@@ -11,20 +11,28 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Decides which failures reach the caller of a local cache. JCache has no transactions. */
-final class LocalPolicy extends OutagePolicy {
+final class LocalPolicy implements Availability.Policy {
     private static final System.Logger LOG = System.getLogger(LocalPolicy.class.getName());
 
+    private final String name;
+    private final Availability availability;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     LocalPolicy(String name, ResultMode mode, Outage outage) {
-        super(name, mode, outage);
+        this.name = name;
+        this.availability = new Availability(name, mode, outage);
+    }
+
+    @Override
+    public Availability availability() {
+        return availability;
     }
 
     @Override
     public boolean isMiss(Throwable failure) {
         return failure instanceof UnsupportedKeyException
                 || failure instanceof UndecodableException
-                || isToleratedOutage(failure);
+                || availability.toleratesRead(failure);
     }
 
     @Override
@@ -36,15 +44,24 @@ final class LocalPolicy extends OutagePolicy {
 
     /** Waits for a write, also on an interrupted thread. The engine resends a write that an outage has stopped. */
     void await(CompletionStage<?> write) {
-        var future = write.toCompletableFuture();
-        if (!future.isDone() && isOffline()) {
+        await(write, availability.failsChanges());
+    }
+
+    /** Waits for a step of a read. */
+    void awaitRead(CompletionStage<?> step) {
+        await(step, false);
+    }
+
+    private void await(CompletionStage<?> stage, boolean failsInOutage) {
+        var future = stage.toCompletableFuture();
+        if (!future.isDone() && isOffline() && !failsInOutage) {
             return;
         }
         try {
             future.join();
         } catch (CompletionException e) {
             var cause = Failures.cause(e);
-            if (!isMiss(cause)) {
+            if (!isMiss(cause) || (failsInOutage && Outage.isTemporary(cause))) {
                 throw cause instanceof RuntimeException known ? known : e;
             }
         }

@@ -50,6 +50,7 @@ public class CacheMetrics {
         gauge("cache.local.hits", tag, near::localHits);
         gauge("cache.local.entries", tag, near::localEntries);
         gauge("cache.stale.hits", tag, near::staleHits);
+        gauge("cache.unsent.evictions", tag, () -> (long) cache.unsentEvictions());
         for (var reason : DropReason.values()) {
             gauge(
                     new MetricID("cache.local.drops", tag, new Tag("reason", reason.tagValue())),

@@ -1,5 +1,6 @@
 package io.concord.cdi.internal;
 
+import io.concord.cache.internal.ChangedCaches;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CacheTransaction.Outcome;
 import io.concord.jcache.api.DataAge;
@@ -83,7 +84,9 @@ final class JtaTransactions implements Transactions {
         @Override
         public void beforeCompletion() {
             joined.changes().beforeCommit();
-            joined.changes().announce().toCompletableFuture().join();
+            ChangedCaches.whenCommittable(joined.changes())
+                    .toCompletableFuture()
+                    .join();
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.concord.cdi.internal;
 
-import io.concord.cache.internal.OutagePolicy;
+import io.concord.cache.internal.Availability;
 import io.concord.jcache.api.CacheTransaction;
 import io.concord.jcache.api.CachedResults;
 import io.concord.jcache.api.CallContext;
@@ -27,11 +27,13 @@ import javax.cache.integration.CacheWriterException;
 import org.jspecify.annotations.Nullable;
 
 /** One cache as annotated methods use it. Waits for each write, and decides which failures reach the caller. */
-final class MethodCache extends OutagePolicy {
+final class MethodCache implements Availability.Policy {
     private static final System.Logger LOG = System.getLogger(MethodCache.class.getName());
 
     private static final ThreadLocal<Boolean> LOADING = ThreadLocal.withInitial(() -> false);
 
+    private final String name;
+    private final Availability availability;
     private final Transactions transactions;
 
     private final CachedResults results;
@@ -39,10 +41,16 @@ final class MethodCache extends OutagePolicy {
     private final AtomicLong warnedMinute = new AtomicLong(Long.MIN_VALUE);
 
     MethodCache(ConcordCache<Object, Object> cache, Transactions transactions, Outage outage) {
-        super(cache.getName(), cache.resultMode(Optional.empty(), Optional.empty()), outage);
+        this.name = cache.getName();
+        this.availability = new Availability(name, cache.resultMode(Optional.empty(), Optional.empty()), outage);
         this.transactions = transactions;
 
         this.results = cache.results(this);
+    }
+
+    @Override
+    public Availability availability() {
+        return availability;
     }
 
     /** A call that looks for its transaction only if the client asks, because a hit needs none. */
@@ -196,12 +204,13 @@ final class MethodCache extends OutagePolicy {
 
     /** Returns the stage that the caller of a write waits for. The client resends a write that an outage has stopped. */
     private CompletionStage<?> awaited(CompletionStage<?> write) {
-        return isOffline()
+        return availability.skipsChanges()
                 ? CompletableFuture.completedFuture(false)
                 : write.<Object>thenApply(done -> true)
-                        .exceptionallyCompose(failure -> isToleratedOutage(failure)
-                                ? CompletableFuture.completedFuture(false)
-                                : CompletableFuture.failedFuture(failure));
+                        .exceptionallyCompose(
+                                failure -> availability.toleratesRead(failure) && !availability.failsChanges()
+                                        ? CompletableFuture.completedFuture(false)
+                                        : CompletableFuture.failedFuture(failure));
     }
 
     CompletableFuture<?> flush() {
@@ -227,7 +236,7 @@ final class MethodCache extends OutagePolicy {
     public boolean isMiss(Throwable failure) {
         return failure instanceof UnsupportedKeyException
                 || failure instanceof UndecodableException
-                || isToleratedOutage(failure);
+                || availability.toleratesRead(failure);
     }
 
     @Override
@@ -241,7 +250,12 @@ final class MethodCache extends OutagePolicy {
 
     @Override
     public CompletionStage<?> atTransactionEnd(CompletionStage<?> write) {
-        return logged(awaited(write), "call or transaction");
+        var ended = awaited(write)
+                .thenApply(done -> true)
+                .exceptionallyCompose(failure -> availability.toleratesRead(failure)
+                        ? CompletableFuture.completedFuture(false)
+                        : CompletableFuture.failedFuture(failure));
+        return logged(ended, "call or transaction");
     }
 
     private CompletableFuture<?> logged(CompletionStage<?> write, String ended) {

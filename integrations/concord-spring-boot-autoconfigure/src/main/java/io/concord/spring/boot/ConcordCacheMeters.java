@@ -74,12 +74,16 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordCache<?, ?>> {
         if (cache != null) {
             bindOwnCounters(cache, getTagsWithCacheName(), registry);
         } else {
-            bindDrops(Objects.requireNonNull(getCache()), getTagsWithCacheName(), registry);
+            bindForAnyAdapter(Objects.requireNonNull(getCache()), getTagsWithCacheName(), registry);
         }
     }
 
     /** Unwraps at each read, because a cache can get its local values after its meters. */
-    private static void bindDrops(ConcordCache<?, ?> entries, Iterable<Tag> tags, MeterRegistry registry) {
+    private static void bindForAnyAdapter(ConcordCache<?, ?> entries, Iterable<Tag> tags, MeterRegistry registry) {
+        Gauge.builder("cache.unsent.evictions", entries, ConcordCache::unsentEvictions)
+                .tags(tags)
+                .description("Evictions of the cache " + entries.getName() + " that have not reached the cluster")
+                .register(registry);
         for (var reason : DropReason.values()) {
             FunctionCounter.builder(
                             "cache.local.drops",
@@ -95,7 +99,7 @@ final class ConcordCacheMeters extends CacheMeterBinder<ConcordCache<?, ?>> {
     static void bindOwnCounters(ConcordSpringCache cache, Iterable<Tag> tags, MeterRegistry registry) {
         var name = cache.getName();
         var near = cache.getNativeCache().unwrap(NearCacheStatistics.class);
-        bindDrops(cache.getNativeCache(), tags, registry);
+        bindForAnyAdapter(cache.getNativeCache(), tags, registry);
         FunctionCounter.builder("cache.local.hits", near, NearCacheStatistics::localHits)
                 .tags(tags)
                 .description("Hits of the cache " + name + " that needed no request to the cluster")

@@ -48,6 +48,7 @@ class CachePermissionsTest {
 
         assertThat(shop.cache("prices").get("tea", () -> "new")).isEqualTo("new");
         assertThat(meters.get("cache.offline").gauge().value()).isOne();
+        assertThat(meters.get("cache.unsent.evictions").gauge().value()).isOne();
         assertThat(company.log.toString()).contains("The token for Concord", "refuses the token");
         assertThat(ClusterPing.of(shop.caches().getCacheManager().unwrap(ConcordCaches.class), Company.PATIENCE, true))
                 .matches(ClusterPing::isUp);

@@ -1,0 +1,66 @@
+package io.concord.cache;
+
+import io.concord.cache.store.Stages;
+import io.concord.core.operation.Subscribe;
+import io.concord.jcache.api.Outage;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One transaction's wait for its announcements. Immutable. */
+record CommitWait(CompletionStage<?> arrived, @Nullable ResultState strictest) {
+    static final CommitWait NONE = new CommitWait(Stages.DONE, null);
+
+    /** By then, the leader has taken a silent writer for dead, and has carried out its announcements. */
+    private static final long TAKEN_FOR_DEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(Subscribe.LEASE_MILLIS * 3 / 2);
+
+    /** Adds an announcement of these caches. */
+    CommitWait and(CompletionStage<?> announcement, List<ResultState> caches) {
+        var strict = strictest;
+        for (var cache : caches) {
+            strict = strict == null || cache.availability.rollsBack() ? cache : strict;
+        }
+        return new CommitWait(
+                CompletableFuture.allOf(arrived.toCompletableFuture(), announcement.toCompletableFuture()), strict);
+    }
+
+    /** Never fails. */
+    CompletionStage<Boolean> ended() {
+        return arrived.handle((done, failure) -> true);
+    }
+
+    /** See {@link io.concord.cache.internal.ChangedCaches#whenCommittable()}. */
+    CompletionStage<?> whenCommittable() {
+        if (strictest == null) {
+            return Stages.DONE;
+        }
+        if (!strictest.availability.rollsBack()) {
+            return strictest.availability.limitAlways(ended(), false);
+        }
+        return arrived.thenApply(done -> true)
+                .exceptionallyCompose(
+                        failure -> Outage.isTemporary(failure) ? CompletableFuture.failedFuture(failure) : Stages.DONE);
+    }
+
+    /**
+     * Delays the end of a transaction with {@code on-unavailable=rollback} whose evictions fail after the announcement, until the leader has
+     * evicted in its place. A refused token fails them at once.
+     */
+    CompletionStage<?> afterCommit(Collection<CompletionStage<Boolean>> evictions) {
+        var cache = strictest;
+        if (cache == null
+                || !cache.availability.rollsBack()
+                || !cache.store.isLocal()
+                || arrived.toCompletableFuture().isCompletedExceptionally()) {
+            return Stages.DONE;
+        }
+        long end = cache.store.nanoTime() + TAKEN_FOR_DEAD_NANOS;
+        return Stages.all(List.copyOf(evictions), each -> each.exceptionally(failure -> false))
+                .thenCompose(ended -> cache.hasUnsent()
+                        ? cache.store.endsWithin(new CompletableFuture<>(), Math.max(0, end - cache.store.nanoTime()))
+                        : Stages.DONE);
+    }
+}
