@@ -6,6 +6,7 @@ import io.concord.cli.dev.keys.TokenGroup;
 import io.concord.it.fleet.Cost;
 import io.concord.it.fleet.FleetApplication;
 import io.concord.it.fleet.FleetApplication.Command;
+import io.concord.it.fleet.OnUnavailable;
 import io.concord.it.versions.VersionHistory;
 import io.concord.it.versions.VersionLog;
 import java.io.IOException;
@@ -18,15 +19,23 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Twenty instances of {@link FleetApplication}. The healthy ones share a JVM, and each victim of faults has its own. */
 final class Fleet implements AutoCloseable {
     private static final int HEALTHY = 17;
-    private static final int VICTIMS = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /** The part of a victim in the faults that strike several of them. */
+    enum Role {
+        READER,
+        MISS_WRITER,
+        ROLLBACK_WRITER
+    }
 
     private final Host host;
     private final String classPath;
@@ -35,28 +44,32 @@ final class Fleet implements AutoCloseable {
     private final Path files = Files.createDirectories(Clusters.emptied("fleet-calls"));
     private final List<VersionLog> logs = new ArrayList<>();
     private final VersionHistory history = new VersionHistory();
-    private final List<OtherJvm> victims = new ArrayList<>();
+    private final Map<Role, FleetVictim> victims = new EnumMap<>(Role.class);
+    private final List<FleetVictim> everStarted = new ArrayList<>();
     private final OtherJvm healthy;
 
-    /** Starts the healthy instances. {@link #recover} adds the victims. */
+    /** Starts the healthy instances, every fourth with {@code rollback}. {@link #recover} adds the victims. */
     Fleet(Host host, String classPath, String databaseUrl, Random random) throws IOException {
         this.host = host;
         this.classPath = classPath;
         this.databaseUrl = databaseUrl;
         this.random = random;
-        healthy = start(HEALTHY);
+        var settings = IntStream.rangeClosed(1, HEALTHY)
+                .mapToObj(number -> number % 4 == 0 ? OnUnavailable.ROLLBACK : OnUnavailable.MISS)
+                .toList();
+        healthy = start(settings, host.endpoints());
     }
 
-    private OtherJvm start(int instances) throws IOException {
+    private OtherJvm start(List<OnUnavailable> settings, List<URI> members) throws IOException {
         var calls = Files.createFile(files.resolve(logs.size() + ".txt"));
         logs.add(new VersionLog(calls));
-        var endpoints = host.endpoints().stream().map(URI::toString).collect(Collectors.joining(","));
+        var endpoints = members.stream().map(URI::toString).collect(Collectors.joining(","));
         return OtherJvm.start(
                 OtherJvm.command(
                         classPath,
                         FleetApplication.class,
                         databaseUrl,
-                        Integer.toString(instances),
+                        settings.stream().map(OnUnavailable::name).collect(Collectors.joining(",")),
                         Long.toString(random.nextLong()),
                         calls.toString()),
                 Map.of("CONCORD_ENDPOINTS", endpoints, "CONCORD_TOKEN", host.token(TokenGroup.WRITER)));
@@ -67,20 +80,49 @@ final class Fleet implements AutoCloseable {
     }
 
     /** Returns the victims in a random order. */
-    List<OtherJvm> victims() {
-        Collections.shuffle(victims, random);
-        return List.copyOf(victims);
+    List<FleetVictim> victims() {
+        var all = new ArrayList<>(victims.values());
+        Collections.shuffle(all, random);
+        return all;
+    }
+
+    FleetVictim victim(Role role) {
+        return Objects.requireNonNull(victims.get(role));
+    }
+
+    List<FleetVictim> writers() {
+        return List.of(victim(Role.MISS_WRITER), victim(Role.ROLLBACK_WRITER));
+    }
+
+    long writersVanishedBetween(long fromNanos, long toNanos) {
+        return everStarted.stream()
+                .flatMapToLong(victim -> victim.vanishedAsWriterNanos().stream())
+                .filter(nanos -> fromNanos <= nanos && nanos <= toNanos)
+                .count();
     }
 
     /** Waits until all instances have hits again. Replaces dead ones in turn, because starting JVMs would starve the others. */
     void recover() throws IOException {
-        victims.removeIf(victim -> !victim.process().isAlive());
-        awaitRecovery(Stream.concat(Stream.of(healthy), victims.stream()).toList());
-        while (victims.size() < VICTIMS) {
-            var replacement = start(1);
-            victims.add(replacement);
-            awaitRecovery(List.of(replacement));
+        victims.values().removeIf(victim -> !victim.isAlive());
+        awaitRecovery(Stream.concat(Stream.of(healthy), jvmsOfVictims()).toList());
+        for (var role : Role.values()) {
+            if (!victims.containsKey(role)) {
+                startVictim(role);
+            }
         }
+    }
+
+    private void startVictim(Role role) throws IOException {
+        var setting = role == Role.ROLLBACK_WRITER ? OnUnavailable.ROLLBACK : OnUnavailable.MISS;
+        var gateway = new FleetGateway(host.endpoints());
+        var victim = new FleetVictim(start(List.of(setting), gateway.endpoints()), gateway);
+        victims.put(role, victim);
+        everStarted.add(victim);
+        awaitRecovery(List.of(victim.jvm));
+    }
+
+    private Stream<OtherJvm> jvmsOfVictims() {
+        return victims.values().stream().map(victim -> victim.jvm);
     }
 
     private static void awaitRecovery(List<OtherJvm> jvms) throws IOException {
@@ -98,9 +140,22 @@ final class Fleet implements AutoCloseable {
     Map<Cost, Long> takeCosts() throws IOException {
         tellHealthy(Command.NOTE_LOSSES);
         tellHealthy(Command.NOTE_HEAP);
+        return takeHighest(List.of(healthy));
+    }
+
+    /** Returns the highest costs of a living victim since the last call, without its losses and heap. */
+    Map<Cost, Long> takeCostsOfVictims() throws IOException {
+        var costs = takeHighest(jvmsOfVictims().toList());
+        List.of(Cost.CLEARS, Cost.LOST_VALUES, Cost.HEAP_GROWTH_MEGABYTES).forEach(costs::remove);
+        return costs;
+    }
+
+    private static Map<Cost, Long> takeHighest(List<OtherJvm> jvms) throws IOException {
         var costs = new EnumMap<Cost, Long>(Cost.class);
-        for (var cost : Cost.values()) {
-            costs.put(cost, Long.valueOf(healthy.execute(cost.name())));
+        for (var jvm : jvms) {
+            for (var cost : Cost.values()) {
+                costs.merge(cost, Long.valueOf(jvm.execute(cost.name())), Math::max);
+            }
         }
         return costs;
     }
@@ -114,8 +169,10 @@ final class Fleet implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         healthy.close();
-        victims.forEach(OtherJvm::close);
+        for (var victim : everStarted) {
+            victim.close();
+        }
     }
 }

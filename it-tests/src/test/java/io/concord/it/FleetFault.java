@@ -2,9 +2,8 @@ package io.concord.it;
 
 import io.concord.core.operation.Subscribe;
 import io.concord.it.fleet.Cost;
-import java.util.Set;
 
-/** A fault of {@link FleetIT}, and the most that it may cost a healthy instance. */
+/** A fault of {@link FleetIT}, and the most that it may cost an instance. */
 enum FleetFault {
     /** Only the load. If it exceeds a limit, the machine is probably too busy for this test. */
     NONE,
@@ -16,7 +15,15 @@ enum FleetFault {
     LEADER_KILLED_WHILE_READER_STOPS,
     LEADER_PAUSED,
     FOLLOWER_PAUSED,
-    CLUSTER_DOWN;
+    CLUSTER_DOWN,
+    WRITERS_PAUSED_BEYOND_THE_TIMEOUT,
+    CONNECTIONS_DROPPED,
+    /** The only fault that excuses stale values, and only those of the writer with {@code miss}. */
+    WRITERS_CUT_OFF,
+    /** The timeouts of the writers end at about the time at which the readers recover. */
+    MAJORITY_PAUSED,
+    LEADER_PAUSED_AMID_FAULTS,
+    FOLLOWER_PAUSED_AMID_FAULTS;
 
     /** The time after the death of a writer until its keys have hits again. */
     static final long HITS_RETURN_MILLIS = 5_000;
@@ -24,7 +31,19 @@ enum FleetFault {
     /** The default timeout of the client. */
     static final long TIMEOUT_MILLIS = 5_000;
 
-    private static final long READ_IN_OUTAGE_MILLIS = 500;
+    static final long CLUSTER_DOWN_MILLIS = TIMEOUT_MILLIS * 5 / 2;
+
+    /** Long enough for a timeout, and for further writes in the outage. */
+    static final long CUT_MILLIS = 9_000;
+
+    /** The time to elect a leader, to find it, and to resend the evictions. */
+    private static final long ELECTION_MILLIS = 5_000;
+
+    /** The time to replace a silent connection. */
+    private static final long RECONNECT_MILLIS = 2_000;
+
+    /** The longest wait of a read, and of an announcement with {@code miss}. */
+    private static final long WAIT_IN_OUTAGE_MILLIS = 500;
 
     /** The allowance for a busy machine. It is shorter than a lease, so one needless wait for a dead instance exceeds it. */
     private static final long SLACK_MILLIS = 1_500;
@@ -34,27 +53,82 @@ enum FleetFault {
 
     private static final long UNLIMITED = Long.MAX_VALUE;
 
-    long limit(Cost cost) {
+    /**
+     * Returns the limit for a healthy instance.
+     *
+     * @param lateClears the number of vanished writers whose minute ends during this fault
+     */
+    long limit(Cost cost, long lateClears) {
+        long clears = lateClears + (this == BUSY_WRITER_KILLED ? 1 : 0);
         return switch (cost) {
-            case CHANGE_MILLIS -> SLACK_MILLIS + (strikesMembers() ? TIMEOUT_MILLIS : Subscribe.LEASE_MILLIS);
-            case READ_MILLIS -> SLACK_MILLIS + (strikesMembers() ? READ_IN_OUTAGE_MILLIS : 0);
-            // A transaction holds its connection while its announcement waits for a leader.
-            case QUERY_MILLIS -> SLACK_MILLIS + (strikesMembers() ? TIMEOUT_MILLIS : 0);
+            case CHANGE_MILLIS -> SLACK_MILLIS + changeMillis();
+            case READ_MILLIS -> SLACK_MILLIS + (strikesMembers() ? WAIT_IN_OUTAGE_MILLIS : 0);
+            // A transaction holds its connection while its announcement waits, and a burst fills the pool twice.
+            case QUERY_MILLIS -> SLACK_MILLIS + (strikesMembers() ? 2 * WAIT_IN_OUTAGE_MILLIS : 0);
+            case MILLIS_WITHOUT_HIT -> SLACK_MILLIS + HITS_RETURN_MILLIS + millisWithoutLeases();
+            case MILLIS_WITHOUT_ANY_HIT -> SLACK_MILLIS + RECONNECT_MILLIS + millisWithoutLeases();
             // An instance without a lease loads each value, although it has lost none.
-            case MILLIS_WITHOUT_HIT -> strikesMembers() ? UNLIMITED : SLACK_MILLIS + HITS_RETURN_MILLIS;
-            case CLEARS -> strikesMembers() ? UNLIMITED : mayClear() ? 1 : 0;
-            case LOST_VALUES -> mayClear() ? UNLIMITED : 0;
+            case CLEARS -> strikesMembers() ? UNLIMITED : clears;
+            case LOST_VALUES -> clears > 0 || mayDropValues() ? UNLIMITED : 0;
             case HEAP_GROWTH_MEGABYTES -> HEAP_GROWTH_MEGABYTES;
+            case REFUSAL -> strikesLeader() ? 1 : 0;
             case FAILURE -> 0;
         };
     }
 
-    private boolean strikesMembers() {
-        return Set.of(LEADER_KILLED_WHILE_READER_STOPS, LEADER_PAUSED, FOLLOWER_PAUSED, CLUSTER_DOWN)
-                .contains(this);
+    /** The times of a victim count only for faults of its network, because other faults include its pause or its start. */
+    long limitOfVictim(Cost cost) {
+        return switch (cost) {
+            case CHANGE_MILLIS -> limitBehindGateway(RECONNECT_MILLIS, TIMEOUT_MILLIS);
+            case READ_MILLIS -> limitBehindGateway(WAIT_IN_OUTAGE_MILLIS, WAIT_IN_OUTAGE_MILLIS);
+            case MILLIS_WITHOUT_ANY_HIT -> limitBehindGateway(RECONNECT_MILLIS, CUT_MILLIS + RECONNECT_MILLIS);
+            case REFUSAL -> strikesLeader() || isAmidFaults() || this == WRITERS_CUT_OFF ? 1 : 0;
+            case FAILURE -> 0;
+            default -> UNLIMITED;
+        };
     }
 
-    private boolean mayClear() {
-        return this == BUSY_WRITER_KILLED || this == CLUSTER_DOWN;
+    private long limitBehindGateway(long droppedMillis, long cutMillis) {
+        return switch (this) {
+            case CONNECTIONS_DROPPED -> SLACK_MILLIS + droppedMillis;
+            case WRITERS_CUT_OFF -> SLACK_MILLIS + cutMillis;
+            default -> UNLIMITED;
+        };
+    }
+
+    private long changeMillis() {
+        return switch (this) {
+            // An eviction outlasts its timeout if the cluster answers again by then.
+            case MAJORITY_PAUSED, LEADER_PAUSED_AMID_FAULTS -> millisWithoutLeases();
+            default -> strikesMembers() ? TIMEOUT_MILLIS : Subscribe.LEASE_MILLIS;
+        };
+    }
+
+    /** Returns the time for which the cluster may grant no lease. */
+    private long millisWithoutLeases() {
+        return switch (this) {
+            case LEADER_KILLED_WHILE_READER_STOPS, LEADER_PAUSED -> ELECTION_MILLIS;
+            // The election waits for a majority, or the new leader waits for silent instances.
+            case MAJORITY_PAUSED, LEADER_PAUSED_AMID_FAULTS -> TIMEOUT_MILLIS + ELECTION_MILLIS;
+            case CLUSTER_DOWN -> CLUSTER_DOWN_MILLIS + ELECTION_MILLIS;
+            default -> 0;
+        };
+    }
+
+    private boolean strikesLeader() {
+        return millisWithoutLeases() > 0;
+    }
+
+    private boolean strikesMembers() {
+        return strikesLeader() || isAmidFaults() || this == FOLLOWER_PAUSED;
+    }
+
+    private boolean isAmidFaults() {
+        return this == LEADER_PAUSED_AMID_FAULTS || this == FOLLOWER_PAUSED_AMID_FAULTS;
+    }
+
+    /** An outage for all drops the values. A new leader also clears the caches of an instance that stays silent. */
+    private boolean mayDropValues() {
+        return this == CLUSTER_DOWN || this == MAJORITY_PAUSED || this == LEADER_PAUSED_AMID_FAULTS;
     }
 }

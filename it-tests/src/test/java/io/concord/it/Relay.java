@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,9 +31,11 @@ final class Relay implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 * 1024;
 
     private final Links links;
+    private final Duration dialTimeout;
     private final Map<InetAddress, String> memberAt;
     private final List<ServerSocket> fronts = new ArrayList<>();
     private final Map<Socket, Links.Link> sockets = new ConcurrentHashMap<>();
+    private final Set<Socket> dropped = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         var thread = new Thread(task, "relay");
         thread.setDaemon(true);
@@ -41,7 +44,12 @@ final class Relay implements AutoCloseable {
 
     /** @param members the address at which each member listens and from which it connects */
     Relay(Links links, Map<String, InetSocketAddress> members) throws IOException {
+        this(links, members, DIAL_TIMEOUT);
+    }
+
+    Relay(Links links, Map<String, InetSocketAddress> members, Duration dialTimeout) {
         this.links = links;
+        this.dialTimeout = dialTimeout;
         this.memberAt = new ConcurrentHashMap<>();
         members.forEach((id, address) -> memberAt.put(address.getAddress(), id));
         links.onRefused(this::closeAll);
@@ -54,6 +62,11 @@ final class Relay implements AutoCloseable {
         front.setReuseAddress(true);
         front.bind(new InetSocketAddress(FRONT, port));
         threads.execute(() -> acceptAll(id, front, behind));
+    }
+
+    /** Passes nothing more on the open connections, not even their end. New connections work. */
+    void dropConnections() {
+        dropped.addAll(sockets.keySet());
     }
 
     @Override
@@ -97,13 +110,13 @@ final class Relay implements AutoCloseable {
         try {
             // The reply to the connection request has to come back, too.
             if (links.isRefused(there)
-                    || !links.awaitOpen(there, DIAL_TIMEOUT)
-                    || !links.awaitOpen(there.reverse(), DIAL_TIMEOUT)) {
+                    || !links.awaitOpen(there, dialTimeout)
+                    || !links.awaitOpen(there.reverse(), dialTimeout)) {
                 throw new IOException("cut");
             }
             dialled.setTcpNoDelay(true);
             onward.setTcpNoDelay(true);
-            onward.connect(behind, (int) DIAL_TIMEOUT.toMillis());
+            onward.connect(behind, (int) dialTimeout.toMillis());
             threads.execute(() -> pump(there.reverse(), onward, dialled));
             pump(there, dialled, onward);
         } catch (IOException e) {
@@ -119,13 +132,17 @@ final class Relay implements AutoCloseable {
             var out = to.getOutputStream();
             for (var count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 links.pass(link);
-                out.write(buffer, 0, count);
+                if (!dropped.contains(from)) {
+                    out.write(buffer, 0, count);
+                }
             }
         } catch (IOException ended) {
             // The end is passed on below.
         }
         links.pass(link);
-        closeBoth(from, to);
+        if (!dropped.contains(from)) {
+            closeBoth(from, to);
+        }
     }
 
     private void closeAll(Links.Link link) {

@@ -1,5 +1,6 @@
 package io.concord.it.fleet;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.concord.it.OtherJvm;
 import io.concord.it.fleet.Instance.Commit;
 import io.concord.it.versions.Loops;
@@ -15,12 +16,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A JVM with instances that read all the time. A line of its input is a {@link Command}, or a {@link Cost} to report and reset. */
 public final class FleetApplication {
     public static final String SCHEMA = "create table versions (id int primary key, version bigint);"
             + " insert into versions select id, 0 from generate_series(0, " + Keys.ALL + ") id";
+
+    /** The length of a cut, and the time that a writer then gets to resend its evictions. */
+    public static final Duration EXCUSE = Duration.ofSeconds(14);
 
     /** As many as Tomcat has. */
     private static final int REQUEST_THREADS = 200;
@@ -35,11 +40,19 @@ public final class FleetApplication {
 
     private static final int PUBLISHERS = 2;
     private static final Duration PAUSE_MAX = Duration.ofMillis(400);
+    private static final Duration PROBE_PAUSE_MAX = Duration.ofMillis(60);
+    private static final Duration OWN_KEY_PAUSE_MAX = Duration.ofSeconds(1);
 
     /** Each command is answered with whether the JVM has recovered since {@link #END_OF_FAULT}. */
     public enum Command {
         /** Starts five writes a second, which never stop. */
         WRITE,
+        /** Starts frequent reads of the victims' keys, which never stop. */
+        PROBE,
+        /** Changes a victim's keys with each kind of commit, at least once a second, until the end of the fault. */
+        WRITE_OWN_KEYS,
+        /** Allows stale values of this JVM's writes for the time {@link FleetApplication#EXCUSE}. */
+        EXCUSE_WRITES,
         /** Sends a clear, more transactions than a pool has connections, and many other writes at once. */
         BURST,
         /** Commits so often that the transactions share an announcement, until the end of the fault. */
@@ -65,22 +78,31 @@ public final class FleetApplication {
     private List<CompletableFuture<?>> requestsOfFault = List.of();
     private long firstHeapBytes;
 
-    private FleetApplication(String url, int size, long seed, PrintStream calls) {
+    private FleetApplication(String url, List<OnUnavailable> settings, long seed, PrintStream calls) {
         random = new Random(seed);
         // A single instance can become a busy writer, whose commits must not wait for connections.
-        int poolSize = size == 1 ? BUSY_COMMITS : POOL_SIZE;
-        instances = Stream.generate(() -> new Instance(url, poolSize, costs, calls::println))
-                .limit(size)
+        int poolSize = settings.size() == 1 ? BUSY_COMMITS : POOL_SIZE;
+        instances = settings.stream()
+                .map(setting -> new Instance(pool(url, poolSize), setting, costs, calls::println))
                 .toList();
         readers =
                 instances.stream().map(instance -> new Reader(instance, costs)).toList();
     }
 
-    /** Takes the JDBC URL, the number of instances, a seed, and the file for the calls. Stops in order when its input ends. */
+    private static HikariDataSource pool(String url, int size) {
+        var pool = new HikariDataSource();
+        pool.setJdbcUrl(url);
+        pool.setMaximumPoolSize(size);
+        return pool;
+    }
+
+    /** Takes the JDBC URL, the settings of the instances, a seed, and the file for the calls. Stops in order when its input ends. */
     public static void main(String[] arguments) throws IOException {
+        var settings = Stream.of(arguments[1].split(",", -1))
+                .map(OnUnavailable::valueOf)
+                .toList();
         try (var calls = new PrintStream(arguments[3], StandardCharsets.US_ASCII)) {
-            new FleetApplication(arguments[0], Integer.parseInt(arguments[1]), Long.parseLong(arguments[2]), calls)
-                    .run();
+            new FleetApplication(arguments[0], settings, Long.parseLong(arguments[2]), calls).run();
         }
     }
 
@@ -109,6 +131,13 @@ public final class FleetApplication {
                     request(() -> writeAndRead(any(instances), key, any(List.of(Commit.values()))));
                     request(first::queryWithoutCache);
                 });
+            case PROBE -> loops.repeat(PROBE_PAUSE_MAX, costs.notingFailure(this::readKeysOfVictims));
+            case WRITE_OWN_KEYS -> {
+                for (var commit : Commit.values()) {
+                    request(duringFault(OWN_KEY_PAUSE_MAX, () -> first.writeOwnKey(commit)));
+                }
+            }
+            case EXCUSE_WRITES -> first.excuseWrites(EXCUSE);
             case BURST -> {
                 request(first::clearPages);
                 request(POOL_SIZE + 1, () -> writeAndRead(first, keyOfBurst(), Commit.BY_CALLER));
@@ -129,6 +158,11 @@ public final class FleetApplication {
             case NOTE_LOSSES -> readers.forEach(Reader::noteLosses);
             case NOTE_HEAP -> noteHeap();
         }
+    }
+
+    /** One instance does all these reads, so that it has a value before almost every write. */
+    private void readKeysOfVictims() {
+        IntStream.range(Keys.FIRST_OF_VICTIMS, Keys.ALL).forEach(instances.get(instances.size() - 1)::read);
     }
 
     /** The second read finds even a value that is stale only for a moment. */
@@ -170,7 +204,7 @@ public final class FleetApplication {
     }
 
     private int keyOfBurst() {
-        return random.nextInt(Keys.FIRST_OF_BURSTS, Keys.ALL);
+        return random.nextInt(Keys.FIRST_OF_BURSTS, Keys.FIRST_OF_VICTIMS);
     }
 
     private <T> T any(List<T> choices) {

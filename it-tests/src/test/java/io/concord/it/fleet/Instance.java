@@ -8,9 +8,7 @@ import io.concord.it.versions.VersionCall.Kind;
 import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.ConcordCacheManager;
-import io.concord.spring.Fallback;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Consumer;
 import org.springframework.cache.annotation.EnableCaching;
@@ -35,21 +33,21 @@ final class Instance implements AutoCloseable {
     static class Advice {}
 
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+    private final OnUnavailable setting;
     private final Costs costs;
     private final Consumer<VersionCall> calls;
     private final JdbcTemplate database;
     private final Products products;
     private final TransactionTemplate transactions;
+    private volatile long excusedUntilNanos = System.nanoTime();
 
-    Instance(String url, int poolSize, Costs costs, Consumer<VersionCall> calls) {
+    Instance(HikariDataSource pool, OnUnavailable setting, Costs costs, Consumer<VersionCall> calls) {
+        this.setting = setting;
         this.costs = costs;
         this.calls = calls;
-        var pool = new HikariDataSource();
-        pool.setJdbcUrl(url);
-        pool.setMaximumPoolSize(poolSize);
         database = new JdbcTemplate(pool);
         context.registerBean(HikariDataSource.class, () -> pool);
-        context.registerBean(ConcordCacheManager.class, Instance::recommendedCaches);
+        context.registerBean(ConcordCacheManager.class, () -> recommendedCaches(setting));
         context.registerBean(PlatformTransactionManager.class, () -> new JdbcTransactionManager(pool));
         context.registerBean(
                 TransactionTemplate.class,
@@ -61,7 +59,7 @@ final class Instance implements AutoCloseable {
         transactions = context.getBean(TransactionTemplate.class);
     }
 
-    private static ConcordCacheManager recommendedCaches() {
+    private static ConcordCacheManager recommendedCaches(OnUnavailable setting) {
         var properties = new Properties();
         properties.setProperty("concord.client.contents", "private");
         return ConcordCacheManager.builder(null, properties)
@@ -69,7 +67,7 @@ final class Instance implements AutoCloseable {
                         .withValues(Values.LOCAL)
                         .withTimeToLive(Duration.ofHours(1))
                         .withMaxEntries(10_000)
-                        .withOnUnavailable(Fallback.MISS))
+                        .withOnUnavailable(setting.fallback()))
                 .enableStatistics()
                 .build();
     }
@@ -84,16 +82,50 @@ final class Instance implements AutoCloseable {
         return !load.happened;
     }
 
+    /** A committed transaction counts even if its call throws. A change without a transaction counts only if it returns. */
     void write(int key, Commit commit) {
         var run = new Run();
         long began = System.nanoTime();
-        long version = switch (commit) {
-            case AUTOMATIC -> products.update(key, run);
-            case BY_METHOD -> products.commit(key, run);
-            case BY_CALLER -> Objects.requireNonNull(transactions.execute(status -> products.commit(key, run)));
-        };
-        costs.noteTimeSince(Cost.CHANGE_MILLIS, run.endedNanos);
-        calls.accept(VersionCall.since(began, Kind.WRITTEN, key, version));
+        boolean hasReturned = tryWrite(key, commit, run);
+        long due = Math.max(System.nanoTime(), excusedUntilNanos);
+        costs.noteTimeSince(Cost.CHANGE_MILLIS, run.happened ? run.endedNanos : began);
+        if (hasReturned || (commit != Commit.AUTOMATIC && hasCommitted(run))) {
+            calls.accept(new VersionCall(Kind.WRITTEN, key, run.version, began, due));
+        }
+    }
+
+    private boolean tryWrite(int key, Commit commit, Run run) {
+        try {
+            switch (commit) {
+                case AUTOMATIC -> products.update(key, run);
+                case BY_METHOD -> products.commit(key, run);
+                case BY_CALLER -> transactions.executeWithoutResult(status -> products.commit(key, run));
+            }
+            return true;
+        } catch (RuntimeException e) {
+            if (!setting.explains(e)) {
+                throw e;
+            }
+            costs.note(Cost.REFUSAL, 1);
+            return false;
+        }
+    }
+
+    private boolean hasCommitted(Run run) {
+        return run.happened
+                && "committed".equals(database.queryForObject("select txid_status(?)", String.class, run.transaction));
+    }
+
+    /** Writes twice, because the second write meets an outage that the first one has begun. */
+    void writeOwnKey(Commit commit) {
+        int key = Keys.ofVictim(setting, commit);
+        write(key, commit);
+        write(key, commit);
+    }
+
+    /** Allows other instances to miss this instance's writes until this time has passed. */
+    void excuseWrites(Duration time) {
+        excusedUntilNanos = System.nanoTime() + time.toNanos();
     }
 
     /** Ends the JVM between a commit and its eviction. */

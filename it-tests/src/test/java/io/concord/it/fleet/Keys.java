@@ -1,5 +1,8 @@
 package io.concord.it.fleet;
 
+import io.concord.it.fleet.Instance.Commit;
+import java.util.List;
+
 /** The rows of the table, by their use. */
 final class Keys {
     /** The keys below this one change all the time. */
@@ -16,7 +19,17 @@ final class Keys {
     /** The keys from {@link #WATCHED} to this one are constant, and are read only between faults. */
     static final int FIRST_OF_BURSTS = WATCHED + 20;
 
-    static final int ALL = FIRST_OF_BURSTS + 1_000;
+    /** Only victims change the keys from this one on, so no healthy instance's eviction hides a lost one. */
+    static final int FIRST_OF_VICTIMS = FIRST_OF_BURSTS + 1_000;
+
+    private static final List<Commit> COMMITS = List.of(Commit.values());
+
+    static final int ALL = FIRST_OF_VICTIMS + 2 * COMMITS.size();
 
     private Keys() {}
+
+    /** Each kind of write has its own key, so a stale read shows which kind has failed. */
+    static int ofVictim(OnUnavailable setting, Commit commit) {
+        return FIRST_OF_VICTIMS + (setting == OnUnavailable.MISS ? 0 : COMMITS.size()) + COMMITS.indexOf(commit);
+    }
 }

@@ -2,12 +2,12 @@ package io.concord.it.fleet;
 
 import io.concord.it.versions.CommitsApplication;
 import java.nio.ByteBuffer;
-import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.transaction.annotation.Transactional;
 
 /** The cached methods of an instance. Each update gives its row a higher version. */
@@ -21,6 +21,9 @@ class Products {
         boolean happened;
         long endedNanos;
         long nanos;
+        long version;
+        /** The id that PostgreSQL gave the transaction of an update; 0 without an update. */
+        long transaction;
     }
 
     private final JdbcTemplate database;
@@ -31,12 +34,13 @@ class Products {
 
     @Cacheable(cacheNames = VERSIONS, key = "#p0")
     public long read(int key, Run run) {
-        return query("select version from versions where id = ?", key, run);
+        return query("select version, 0 from versions where id = ?", key, run);
     }
 
     @CacheEvict(cacheNames = VERSIONS, key = "#p0")
     public long update(int key, Run run) {
-        return query("update versions set version = version + 1 where id = ? returning version", key, run);
+        return query(
+                "update versions set version = version + 1 where id = ? returning version, txid_current()", key, run);
     }
 
     @Transactional
@@ -69,9 +73,13 @@ class Products {
     private long query(String sql, int key, Run run) {
         run.happened = true;
         long began = System.nanoTime();
-        long version = Objects.requireNonNull(database.queryForObject(sql, Long.class, key));
+        RowCallbackHandler noteRow = row -> {
+            run.version = row.getLong(1);
+            run.transaction = row.getLong(2);
+        };
+        database.query(sql, noteRow, key);
         run.endedNanos = System.nanoTime();
         run.nanos = run.endedNanos - began;
-        return version;
+        return run.version;
     }
 }

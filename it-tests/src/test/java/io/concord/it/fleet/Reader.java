@@ -13,6 +13,7 @@ final class Reader {
     private final Costs costs;
     private final Map<Integer, Long> lastHitNanos = new ConcurrentHashMap<>();
     private final AtomicInteger clears = new AtomicInteger();
+    private long anyHitNanos = System.nanoTime();
     private int nextKey;
     private boolean hadConstant;
 
@@ -35,6 +36,8 @@ final class Reader {
             long now = System.nanoTime();
             costs.noteTimeSince(Cost.MILLIS_WITHOUT_HIT, lastHitNanos.getOrDefault(key, now));
             lastHitNanos.put(key, now);
+            costs.noteTimeSince(Cost.MILLIS_WITHOUT_ANY_HIT, anyHitNanos);
+            anyHitNanos = now;
         }
         if (key == Keys.CONSTANT) {
             clears.addAndGet(hadConstant && !isHit ? 1 : 0);

@@ -44,7 +44,18 @@ public final class VersionHistory {
 
     /** Returns examples of reads whose version had been replaced or rolled back before they began. */
     public List<String> staleReads() {
-        return examples(calls -> Stream.concat(overtaken(calls, Kind.WRITTEN), rolledBack(calls)));
+        return examples(VersionHistory::stale);
+    }
+
+    /** Like {@link #staleReads}, without the reads that began before this time. */
+    public List<String> staleReadsSince(long nanos) {
+        return examples(calls -> stale(calls.stream()
+                .filter(call -> call.kind() != Kind.READ || call.began() >= nanos)
+                .toList()));
+    }
+
+    private static Stream<String> stale(List<VersionCall> calls) {
+        return Stream.concat(overtaken(calls, Kind.WRITTEN), rolledBack(calls));
     }
 
     /** Returns examples of calls that contradict linearizability. */
