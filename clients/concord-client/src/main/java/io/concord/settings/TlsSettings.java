@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The trusted certificates, and the client's own one. The files are read when a connection is opened.
+ * The trusted certificates, and the client's own one. The files are read again for each new connection.
  *
  * @param truststore empty to trust the authorities that the JDK trusts
  * @param keystore empty for a client without a certificate

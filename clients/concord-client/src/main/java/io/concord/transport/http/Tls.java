@@ -6,11 +6,12 @@ import io.concord.settings.TlsSettings;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.KeyStoreException;
 import java.security.cert.CertificateFactory;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -21,10 +22,14 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the TLS context of a connection. Host names are always verified; nothing here can disable that. */
+/**
+ * Creates the TLS context of a connection. Each context {@linkplain RereadingContext rereads its files}. Host names are always
+ * verified; nothing here can disable that.
+ */
 public final class Tls {
-    private static final String TRUSTSTORE = "the truststore ";
-    private static final String KEYSTORE = "the key store ";
+    private static final String TRUSTSTORE = "the truststore";
+    private static final String KEYSTORE = "the key store";
+    private static final String NO_CERTIFICATE = "the file contains no certificate";
 
     private Tls() {}
 
@@ -37,16 +42,9 @@ public final class Tls {
         if (settings.equals(TlsSettings.STANDARD)) {
             return Optional.empty();
         }
-        var trust = settings.truststore().map(Tls::trustManagers);
-        var keys = settings.keystore().map(Tls::keyManagers);
-        try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(keys.orElse(null), trust.orElse(null), null);
-            return Optional.of(context);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalSettingsException(
-                    List.of("this JDK cannot create a TLS context: " + e.getMessage()), null);
-        }
+        return Optional.of(RereadingContext.of(
+                settings.truststore().map(store -> read(TRUSTSTORE, store, trustOf(store))),
+                settings.keystore().map(store -> read(KEYSTORE, store, keysOf(store)))));
     }
 
     /**
@@ -55,27 +53,34 @@ public final class Tls {
      * @throws EOFException if the file contains no certificate
      */
     public static SSLContext trusting(Path file) throws IOException, GeneralSecurityException {
-        var context = SSLContext.getInstance("TLS");
-        context.init(null, trustManagers(pem(file)), null);
-        return context;
+        var store = new TlsSettings.Store(file, TlsSettings.PEM, Optional.empty());
+        return RereadingContext.of(Optional.of(new TlsFile<>(TRUSTSTORE, store, trustOf(store))), Optional.empty());
     }
 
     /** Returns a context that trusts the certificates of a truststore and those that the JDK trusts. */
     public static SSLContext alsoTrusting(TlsSettings.Store store) {
+        var own = trustOf(store);
+        var file = read(TRUSTSTORE, store, (bytes, isReplacement) -> withJdkTrust(own.parse(bytes, isReplacement)));
+        return RereadingContext.of(Optional.of(file), Optional.empty());
+    }
+
+    private static <T> TlsFile<T> read(String role, TlsSettings.Store store, TlsFile.Parser<T> parser) {
         try {
-            var trusted = KeyStore.getInstance("PKCS12");
-            trusted.load(null, null);
-            for (var manager : List.of(trustManagers(store)[0], trustManagers((KeyStore) null)[0])) {
-                for (var certificate : ((X509TrustManager) manager).getAcceptedIssuers()) {
-                    trusted.setCertificateEntry("trusted-" + trusted.size(), certificate);
-                }
-            }
-            var context = SSLContext.getInstance("TLS");
-            context.init(null, trustManagers(trusted), null);
-            return context;
+            return new TlsFile<>(role, store, parser);
         } catch (IOException | GeneralSecurityException e) {
-            throw unusable(TRUSTSTORE, store, e);
+            throw new IllegalSettingsException(List.of(TlsFile.problem(role, store, e)), e);
         }
+    }
+
+    private static TrustManager[] withJdkTrust(TrustManager[] own) throws IOException, GeneralSecurityException {
+        var trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        for (var manager : List.of(own[0], trustManagers(null)[0])) {
+            for (var certificate : ((X509TrustManager) manager).getAcceptedIssuers()) {
+                trusted.setCertificateEntry("trusted-" + trusted.size(), certificate);
+            }
+        }
+        return trustManagers(trusted);
     }
 
     /** @param trusted null for the certificates that the JDK trusts */
@@ -85,51 +90,57 @@ public final class Tls {
         return factory.getTrustManagers();
     }
 
-    private static TrustManager[] trustManagers(TlsSettings.Store store) {
-        try {
-            return trustManagers(store.type().equals(TlsSettings.PEM) ? pem(store.file()) : load(store));
-        } catch (IOException | GeneralSecurityException e) {
-            throw unusable(TRUSTSTORE, store, e);
-        }
+    private static TlsFile.Parser<TrustManager[]> trustOf(TlsSettings.Store store) {
+        return (bytes, isReplacement) -> {
+            var managers = trustManagers(store.type().equals(TlsSettings.PEM) ? pem(bytes) : load(store, bytes));
+            if (isReplacement && ((X509TrustManager) managers[0]).getAcceptedIssuers().length == 0) {
+                throw new KeyStoreException(NO_CERTIFICATE);
+            }
+            return managers;
+        };
     }
 
-    private static KeyManager[] keyManagers(TlsSettings.Store store) {
-        try {
+    private static TlsFile.Parser<KeyManager[]> keysOf(TlsSettings.Store store) {
+        return (bytes, isReplacement) -> {
+            var loaded = load(store, bytes);
+            if (isReplacement && !hasKey(loaded)) {
+                throw new KeyStoreException("the file contains no private key");
+            }
             var factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            factory.init(load(store), password(store));
+            factory.init(loaded, password(store));
             return factory.getKeyManagers();
-        } catch (IOException | GeneralSecurityException e) {
-            throw unusable(KEYSTORE, store, e);
-        }
+        };
     }
 
-    private static KeyStore pem(Path file) throws IOException, GeneralSecurityException {
+    private static boolean hasKey(KeyStore store) throws KeyStoreException {
+        for (var alias : Collections.list(store.aliases())) {
+            if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static KeyStore pem(byte[] bytes) throws IOException, GeneralSecurityException {
         var trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
-        var in = new ByteArrayInputStream(SavedText.unmarked(Files.readAllBytes(file)));
+        var in = new ByteArrayInputStream(SavedText.unmarked(bytes));
         for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
             trusted.setCertificateEntry("trusted-" + trusted.size(), certificate);
         }
         if (trusted.size() == 0) {
-            throw new EOFException("the file contains no certificate");
+            throw new EOFException(NO_CERTIFICATE);
         }
         return trusted;
     }
 
-    private static KeyStore load(TlsSettings.Store store) throws IOException, GeneralSecurityException {
+    private static KeyStore load(TlsSettings.Store store, byte[] bytes) throws IOException, GeneralSecurityException {
         var loaded = KeyStore.getInstance(store.type());
-        try (var in = Files.newInputStream(store.file())) {
-            loaded.load(in, password(store));
-        }
+        loaded.load(new ByteArrayInputStream(bytes), password(store));
         return loaded;
     }
 
     private static char @Nullable [] password(TlsSettings.Store store) {
         return store.password().map(String::toCharArray).orElse(null);
-    }
-
-    private static IllegalSettingsException unusable(String what, TlsSettings.Store store, Exception cause) {
-        return new IllegalSettingsException(
-                List.of(what + store.file() + " cannot be used as " + store.type() + ": " + cause.getMessage()), cause);
     }
 }
