@@ -124,8 +124,8 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     }
 
     /** See {@link Subscriber#admitsFirstCall}. All caches that begin at about the same time join with one request. */
-    boolean admitsFirstCall(LocalCache cache) {
-        boolean admits = cache.cursor.isUnused && subscriber.admitsFirstCall(cache);
+    boolean admitsFirstCall(LocalCache cache, boolean isNewKey) {
+        boolean admits = (isNewKey || cache.cursor.isUnused) && subscriber.admitsFirstCall(cache, isNewKey);
         if (admits && isJoinDue.compareAndSet(false, true)) {
             timer.after(JOIN_DELAY_NANOS, () -> {
                 isJoinDue.set(false);

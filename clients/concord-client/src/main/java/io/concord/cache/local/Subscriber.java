@@ -159,12 +159,15 @@ final class Subscriber {
     /**
      * Lets the first call of a cache go on without a request, because it is a miss anyway. The cache later catches up from the stamp
      * that it has now.
+     *
+     * @param isNewKey admits a later call, too; see {@link FirstReads}
      */
-    synchronized boolean admitsFirstCall(LocalCache cache) {
+    synchronized boolean admitsFirstCall(LocalCache cache, boolean isNewKey) {
         var shared = lease;
-        boolean admits = cache.cursor.isUnused
+        boolean admits = (cache.cursor.mode == CacheCursor.Mode.UNKNOWN
+                        ? isNewKey
+                        : cache.cursor.isUnused && cache.localEntries() == 0)
                 && state.hasNotices
-                && cache.localEntries() == 0
                 && shared != null
                 && shared.isValid(connection.nanoTime());
         cache.cursor.isUnused = false;
