@@ -18,6 +18,8 @@ final class CacheCursor {
     /** Whether no call has read or changed the cache. */
     volatile boolean isUnused = true;
 
+    final FirstReads firstReads = new FirstReads();
+
     /** The stamp for a load while the cache is not subscribed. */
     volatile long stamp;
 
@@ -31,6 +33,9 @@ final class CacheCursor {
     long ownTick;
 
     void reset() {
+        if (mode != Mode.UNKNOWN) {
+            firstReads.end();
+        }
         mode = Mode.UNKNOWN;
         position = Position.BEGINNING;
         described = Position.BEGINNING;

@@ -139,6 +139,9 @@ final class CatchUp {
         if (failure == null) {
             waiter.proof().complete(Objects.requireNonNull(proof));
         } else {
+            if (waiter.cache() != null) {
+                waiter.cache().cursor.firstReads.end();
+            }
             waiter.proof().completeExceptionally(Failures.cause(failure));
         }
     }
@@ -244,6 +247,7 @@ final class CatchUp {
         private CompletionStage<Boolean> read(Sent sent) {
             last = sent;
             return subscriber.read(asking, sent).thenApply(answered -> {
+                sent.caches().forEach(cache -> cache.cursor.firstReads.end());
                 term = answered.term();
                 isValid &= answered.isValid();
                 return !answered.equals(Proof.NONE);

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Adds caches to a subscriber. One request adds all that are new or in use. Only one call at a time may be under way. */
 final class Joins {
+    private static final System.Logger LOG = System.getLogger(Subscription.class.getName());
     private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final String SLOW = "asks the cluster at each call";
@@ -25,6 +26,9 @@ final class Joins {
 
     /** A refused cache asks again only for its own calls. Guarded by the subscriber. */
     private final Map<LocalCache, Long> refusedUntilNanos = new HashMap<>();
+
+    /** Whether the application log has a pause without its end. Guarded by the subscriber. */
+    private boolean isPauseLogged;
 
     Joins(Subscriber subscriber) {
         this.subscriber = subscriber;
@@ -35,11 +39,27 @@ final class Joins {
         List<LocalCache> added;
         synchronized (subscriber) {
             long now = subscriber.connection.nanoTime();
+            if (!wanted.isEmpty()) {
+                logPause(asking.isPaused(now));
+            }
             refusedUntilNanos.keySet().removeIf(cache -> !subscriber.reader.isOpen(cache));
             var due = wanted.stream().filter(cache -> isDue(asking, cache, now)).toList();
             added = due.isEmpty() ? due : withOthers(asking, due, now);
         }
         return add(asking, added);
+    }
+
+    private void logPause(boolean isPaused) {
+        if (isPaused && !isPauseLogged) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "this instance has confirmed evictions too late twice within a minute, so each hit of a local cache"
+                            + " is now a request to the cluster. That lasts 10 seconds, and up to 5 minutes if it recurs."
+                            + " Check the instance for long pauses, a throttled processor and a slow network");
+        } else if (!isPaused && isPauseLogged) {
+            LOG.log(System.Logger.Level.INFO, "this instance subscribes again, so that its hits need no request");
+        }
+        isPauseLogged = isPaused;
     }
 
     private boolean isDue(SubscriberState asking, LocalCache cache, long now) {

@@ -129,11 +129,6 @@ public final class LocalEntries implements ResultStore {
         return isLeased() ? CompletableFuture.completedFuture(true) : subscription.validate();
     }
 
-    /** Like {@link #whenValid}, for a call that only reads its key. */
-    CompletionStage<Boolean> whenReadable() {
-        return subscription.admitsFirstCall() ? CompletableFuture.completedFuture(true) : whenValid();
-    }
-
     Key name(LocalMap.Entry entry, Object storedKey) {
         var name = entry.name();
         return name != null ? name : keys.name(storedKey).name();
@@ -458,6 +453,7 @@ public final class LocalEntries implements ResultStore {
 
     @Override
     public void skipped() {
+        cache.cursor.firstReads.end();
         cluster.skipped();
     }
 

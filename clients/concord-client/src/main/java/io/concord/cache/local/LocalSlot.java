@@ -70,7 +70,10 @@ public record LocalSlot(
 
     @Override
     public CompletionStage<ReadResult> read() {
-        return entries.whenReadable()
+        if (entries.subscription.admitsFirstCall(this)) {
+            return CompletableFuture.completedFuture(new ReadResult(null, LoadOwner.EACH_INSTANCE));
+        }
+        return entries.whenValid()
                 .thenCompose(valid -> replaced()
                         .map(EntrySlot::read)
                         .orElseGet(() -> CompletableFuture.completedFuture(

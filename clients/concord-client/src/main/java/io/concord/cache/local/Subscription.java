@@ -122,8 +122,12 @@ public final class Subscription implements AutoCloseable {
     }
 
     /** See {@link Subscriber#admitsFirstCall}. An opening would invalidate that call's load. */
-    boolean admitsFirstCall() {
-        return opening.isDelayed() && all.admitsFirstCall(cache);
+    boolean admitsFirstCall(LocalSlot slot) {
+        var cursor = cache.cursor;
+        boolean isNewKey = cursor.mode == CacheCursor.Mode.UNKNOWN
+                && cursor.firstReads.add(slot.identity().hashCode())
+                && !slot.isInMemory();
+        return opening.isDelayed() && all.admitsFirstCall(cache, isNewKey);
     }
 
     private boolean isClosed() {
