@@ -22,7 +22,14 @@ final class CacheManagers {
     }
 
     static CacheManager concordLocal(Servers.Secured concord) {
+        return concordLocal(concord, "");
+    }
+
+    static CacheManager concordLocal(Servers.Secured concord, String cachePrefix) {
         var properties = concord.properties("off");
+        if (!cachePrefix.isEmpty()) {
+            properties.setProperty("concord.client.cache-prefix", cachePrefix);
+        }
         properties.setProperty("concord.client.values", "local");
         // Otherwise a failed call would count as a fast one.
         properties.setProperty("concord.client.on-unavailable", "fail");

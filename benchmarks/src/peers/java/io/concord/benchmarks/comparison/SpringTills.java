@@ -9,6 +9,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.Caching;
+import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -43,6 +44,14 @@ final class SpringTills {
             return Objects.requireNonNull(database.queryForObject(select, Integer.class, book));
         }
 
+        @Cacheable(cacheResolver = "byFirstArgument")
+        public int soldIn(String cache, long book) {
+            return sold(book);
+        }
+
+        @CacheEvict("books")
+        public void evict(long book) {}
+
         @Transactional
         @CacheEvict("books")
         public void sell(long book) {
@@ -64,7 +73,7 @@ final class SpringTills {
         }
     }
 
-    private record Instance(Sales sales, Orders orders) {}
+    record Instance(Sales sales, Orders orders) {}
 
     private final List<Instance> instances;
 
@@ -83,9 +92,18 @@ final class SpringTills {
         context.registerBean(Sales.class, () -> new Sales(pool, schema));
         if (caches != null) {
             Beans.enableCaching(context, caches);
+            context.registerBean("byFirstArgument", CacheResolver.class, () -> byFirstArgument(caches));
         }
         context.refresh();
         return context;
+    }
+
+    private static CacheResolver byFirstArgument(CacheManager caches) {
+        return call -> List.of(Objects.requireNonNull(caches.getCache(String.valueOf(call.getArgs()[0]))));
+    }
+
+    Instance instance(int index) {
+        return instances.get(index);
     }
 
     Till till(boolean evictsThree, boolean isNested) {

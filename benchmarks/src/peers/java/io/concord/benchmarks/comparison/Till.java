@@ -12,6 +12,13 @@ interface Till {
     /** Returns the number of sales, from the cache if there is one. */
     int sold(int instance, long book);
 
+    /** Sells in the first instance, and checks the second one. That keeps both instances subscribed, too. */
+    default boolean isStaleAfterSale(long book) {
+        int before = Math.max(sold(0, book), sold(1, book));
+        sell(0, book);
+        return sold(1, book) <= before;
+    }
+
     static void createTable(Postgres database, String schema) throws SQLException {
         database.execute("""
                 create schema %1$s;

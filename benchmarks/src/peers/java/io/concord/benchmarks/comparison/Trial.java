@@ -71,7 +71,20 @@ abstract class Trial {
 
     /** Returns the median of the turns in calls a second, and the number of failed calls if there were any. */
     final String rate() {
-        var median = Table.number(rates.stream().sorted().toList().get(rates.size() / 2));
+        return withFailures(medianRate());
+    }
+
+    /** Like {@link #rate}, in milliseconds for one call. */
+    final String callTime() {
+        return withFailures(1_000.0 * callers / medianRate());
+    }
+
+    private double medianRate() {
+        return rates.stream().sorted().toList().get(rates.size() / 2);
+    }
+
+    private String withFailures(double figure) {
+        var median = Table.number(figure);
         return failures.get() == 0 ? median : median + ", **" + failures + " failed**";
     }
 }

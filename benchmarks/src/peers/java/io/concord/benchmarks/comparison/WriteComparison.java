@@ -68,7 +68,7 @@ public final class WriteComparison {
         return tills;
     }
 
-    private static DataSource pool(Postgres database) {
+    static DataSource pool(Postgres database) {
         var pool = new HikariDataSource();
         pool.setJdbcUrl(database.url());
         pool.setMaximumPoolSize(CALLERS_MAX / 2);
@@ -105,13 +105,10 @@ public final class WriteComparison {
             till.sell(caller % 2, book);
         }
 
-        /** The check keeps both instances subscribed, too. */
         @Override
         void turn(Turns turns) throws InterruptedException, ExecutionException {
             long book = ThreadLocalRandom.current().nextLong(Till.BOOKS);
-            int before = Math.max(till.sold(0, book), till.sold(1, book));
-            till.sell(0, book);
-            stale += till.sold(1, book) > before ? 0 : 1;
+            stale += till.isStaleAfterSale(book) ? 1 : 0;
             super.turn(turns);
         }
 
