@@ -43,10 +43,19 @@ final class ClusterIdentity {
         if (id == null || id.equals(current.clusterId()) || !ID.matcher(id).matches() || !beginChange(sentIn, id)) {
             return;
         }
-        LOG.log(
-                Level.WARNING,
-                "cluster " + id + " has replaced cluster " + current.clusterId()
-                        + "; the client discards its local copies and restarts its watches");
+        change(id, "cluster " + id + " has replaced cluster " + current.clusterId());
+    }
+
+    /** See {@link StoreConnection#forgetCluster}. Runs the listeners on this thread. */
+    void forget() {
+        var known = current;
+        if (end(known)) {
+            change(known.clusterId(), "cluster " + known.clusterId() + " has returned to an earlier state, probably from a copy of its disk");
+        }
+    }
+
+    private void change(String id, String event) {
+        LOG.log(Level.WARNING, event + "; the client discards its local copies and restarts its watches");
         try {
             listeners.forEach(Runnable::run);
         } finally {
@@ -59,7 +68,12 @@ final class ClusterIdentity {
         if (current.equals(Generation.FIRST)) {
             current = new Generation(0, id);
         }
-        if (!accepts(sentIn) || id.equals(current.clusterId())) {
+        return !id.equals(current.clusterId()) && end(sentIn);
+    }
+
+    /** Returns false if the generation has ended already. */
+    private synchronized boolean end(Generation sentIn) {
+        if (!accepts(sentIn)) {
             return false;
         }
         acceptedNumber = sentIn.number() + 1;

@@ -290,6 +290,11 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     }
 
     @Override
+    public void forgetCluster() {
+        http.cluster().forget();
+    }
+
+    @Override
     public long nanoTime() {
         return link == null ? System.nanoTime() : link.nanoTime();
     }

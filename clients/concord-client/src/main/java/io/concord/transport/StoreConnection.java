@@ -141,6 +141,9 @@ public interface StoreConnection extends AutoCloseable {
         return () -> {};
     }
 
+    /** Treats the cluster as a {@linkplain #onNewCluster new one}, because it has lost a part of its history. */
+    default void forgetCluster() {}
+
     /** Returns the clock for times to live: {@link System#nanoTime}, plus the time by which an embedded store was advanced. */
     default long nanoTime() {
         return System.nanoTime();
