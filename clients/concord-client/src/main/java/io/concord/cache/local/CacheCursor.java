@@ -20,6 +20,9 @@ final class CacheCursor {
 
     final FirstReads firstReads = new FirstReads();
 
+    /** Whether a writer that is cut off must leave no stale value. A {@link SharedAnnouncement} covers a slow commit only after a minute. */
+    volatile boolean announcesEachCommit;
+
     /** The stamp for a load while the cache is not subscribed. */
     volatile long stamp;
 

@@ -82,8 +82,7 @@ final class Notifier implements Relay {
         changes.forEach(change -> keys.add(change.cache, change.names, change.check.digest()));
         var ended = new ArrayList<Announced>();
         for (var one : announcements) {
-            var own = one instanceof SharedAnnouncement.Commit commit ? commit.finish() : one;
-            if (own instanceof Announced announced && open.remove(announced)) {
+            if (one instanceof Announced announced && open.remove(announced)) {
                 ended.add(announced);
                 keys.addAll(announced.keys);
             }
@@ -168,17 +167,8 @@ final class Notifier implements Relay {
     public Announcement announce(List<PlannedEviction> changes) {
         var caches = new ArrayList<LocalCache>(changes.size());
         changes.forEach(change -> caches.add(((LocalEntries) change.store()).cache));
-        var use = shared.useIfBusy(caches);
-        return use != null ? shared.begin(use, changes) : begin(changes, false);
-    }
-
-    /** Announces changes as evictions on crash, which cost the other instances nothing. */
-    Announced beginOnCrash(List<PlannedEviction> changes) {
-        return begin(
-                changes.stream()
-                        .map(change -> new PlannedEviction(change.store(), change.scope(), false))
-                        .toList(),
-                false);
+        var commit = shared.useIfBusy(caches);
+        return commit != null ? commit : begin(changes, false);
     }
 
     /** See {@link Notice#isShared}. */
