@@ -257,6 +257,8 @@ class LocalValuesTest {
 
     @Test
     void a_dismissed_instance_joins_again_and_keeps_its_other_values() {
+        // The silence of the only subscriber would look like an outage for all.
+        start(LOCAL).leased();
         var reader = start(LOCAL).leased();
         var writer = start(SHARED);
         reader.load("tea", "old");

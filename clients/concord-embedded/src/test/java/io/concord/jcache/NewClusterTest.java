@@ -192,6 +192,34 @@ class NewClusterTest {
         assertThat(next.isAlive()).isTrue();
     }
 
+    @Test
+    void a_server_that_repeats_its_term_from_a_copy_counts_as_new(@TempDir Path disk, @TempDir Path copy) throws IOException {
+        int port = URI.create(store.endpoint()).getPort();
+        store.close();
+        EmbeddedConcord.builder().port(port).directory(disk).start().close();
+        try (var files = Files.walk(disk)) {
+            for (var file : files.skip(1).toList()) {
+                Files.copy(file, copy.resolve(disk.relativize(file)));
+            }
+        }
+        startFrom(disk, port);
+        var results = cache("values", "local").results(failure -> {});
+        changeOtherKeys(cache());
+        await().atMost(PATIENCE).until(() -> results.get("tea", () -> "old").equals(results.get("tea")));
+
+        store.close();
+        startFrom(copy, port);
+
+        await().atMost(PATIENCE).until(() -> results.get("tea", () -> "new").equals("new") && results.get("tea") != null);
+        cache().remove("tea");
+        assertThat(results.get("tea")).isNull();
+    }
+
+    private void startFrom(Path disk, int port) throws IOException {
+        store = EmbeddedConcord.builder().port(port).directory(disk).start();
+        Files.writeString(tokenFile, store.token());
+    }
+
     /** The earlier clients get the new token only after the preparation. */
     private void replaceCluster(Runnable preparation) throws IOException {
         int port = URI.create(store.endpoint()).getPort();

@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.jcache.api.OnUnavailable;
 import io.concord.cache.operation.Stamps;
 import io.concord.cache.store.OwnWrites;
 import io.concord.core.model.Namespace;
@@ -66,6 +67,11 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
             }
 
             @Override
+            public void hasChanged(List<LocalCache> caches) {
+                reportChanged(caches);
+            }
+
+            @Override
             public CompletionStage<?> left() {
                 return deliverAfterLeaving();
             }
@@ -108,6 +114,10 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     /** Lets a recovery wait for the changes of a cache. */
     void deliverFrom(OwnWrites writer, LocalCache cache) {
         writers.computeIfAbsent(cache, first -> new CopyOnWriteArrayList<>()).add(writer);
+        var sharing = EnumSet.of(OnUnavailable.MISS, OnUnavailable.STALE, OnUnavailable.FAIL);
+        if (writer.policy().mode().filter(mode -> !sharing.contains(mode.onUnavailable())).isPresent()) {
+            cache.cursor.announcesEachCommit = true;
+        }
     }
 
     void close(LocalCache cache) {
@@ -164,6 +174,13 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
         if (!state.hasNotices && applied() != Long.MAX_VALUE) {
             checkUpgrade(state);
         }
+    }
+
+    /** Names the caches that the leader must clear if this instance vanishes. An announcement that ends at once drops no value. */
+    private void reportChanged(List<LocalCache> caches) {
+        var onCrash = new NoticeKeys();
+        caches.forEach(cache -> onCrash.add(cache, List.of()));
+        notifier.end(notifier.beginShared(onCrash));
     }
 
     /** A recovery also waits for a subscriber that has left since its beginning, and would clear its caches. */

@@ -68,6 +68,16 @@ final class PollReader {
         return newest.term();
     }
 
+    Position newest() {
+        return newest;
+    }
+
+    /** Drops all values, and refuses the loads under way. */
+    void invalidateAll() {
+        var all = new Invalidated(tick(), List.of());
+        open.values().forEach(cache -> cache.invalidate(all, DropReason.PRECAUTION));
+    }
+
     /** See {@link PollResponse#recovery}. */
     long recovery() {
         return recovery;

@@ -55,6 +55,9 @@ final class Subscriber {
         /** Reports that a renewal got no answer, so that the next requests go to another member. */
         void stalled();
 
+        /** Reports caches that this client has changed, although the present leader may not know it. */
+        void hasChanged(List<LocalCache> caches);
+
         /** Reports that the cluster has an unsubscription. Completes when the client may stop. */
         CompletionStage<?> left();
     }
@@ -189,6 +192,9 @@ final class Subscriber {
 
     /** See {@link SubscriberState#answered}. */
     boolean answered(SubscriberState asking, Sent sent, @Nullable Outcome outcome) {
+        if (outcome instanceof BatchOutcome.PollResponse response && becomesOutdated(asking, sent, response)) {
+            connection.forgetCluster();
+        }
         return compute(now -> {
             if (sent.listen().renews()
                     && outcome instanceof BatchOutcome.PollResponse
@@ -197,6 +203,10 @@ final class Subscriber {
             }
             return asking == state && asking.answered(sent, outcome, now);
         });
+    }
+
+    private synchronized boolean becomesOutdated(SubscriberState asking, Sent sent, BatchOutcome.PollResponse answer) {
+        return asking == state && asking.becomesOutdated(sent, answer.position());
     }
 
     /** Completes when the cluster has the unsubscriptions so far. */
@@ -228,6 +238,10 @@ final class Subscriber {
                     unsubscription != null;
                     unsubscription = asking.nextUnsubscription()) {
                 sends.add(leaving(unsubscription));
+            }
+            var unreported = asking.takeUnreported(now);
+            if (!unreported.isEmpty()) {
+                sends.add(() -> listener.hasChanged(unreported));
             }
             alarm.set(asking.waitNanos(now), now);
             lease = asking.lease();

@@ -37,6 +37,9 @@ final class SubscriberState {
     private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A longer time between the renewals by two leaders is an outage. */
+    private static final long ELECTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
     /** About a minute. */
     private static final int IDLE_RENEWALS_MAX = 120;
 
@@ -64,6 +67,15 @@ final class SubscriberState {
     private long waitAtNanos;
     private long pauseEndNanos;
     private int idleRenewals;
+    private long servedTerm;
+    private long servedNanos;
+    private boolean isOutdated;
+
+    /** The caches that this client has changed. */
+    private final Set<LocalCache> changed = new LinkedHashSet<>();
+
+    /** The term whose leader knows {@link #changed} for this subscription; 0 for none. */
+    private long reportedTerm;
 
     /** Counts the answers with invalidations, and those of them whose confirmation has reached the cluster in time. */
     private long appliedChanges;
@@ -75,13 +87,14 @@ final class SubscriberState {
      *
      * @param lease that of the subscriber; null if the request is only for the named caches
      * @param caches those that the request names
+     * @param known the newest position of any earlier answer
      */
     record Sent(
             Listen listen,
             @Nullable SubscriberLease lease,
             List<LocalCache> caches,
             long atNanos,
-            long appliedChanges) {}
+            long appliedChanges, Position known) {}
 
     SubscriberState(
             String client, boolean hasNotices, PollReader reader, Set<SubscriberSafeguard> safeguards, long nowNanos) {
@@ -166,6 +179,8 @@ final class SubscriberState {
             unsubscriptions.add(new Subscribe(id, client, List.of(), hasNotices));
         }
         id = Subscribe.JOIN;
+        reportedTerm = 0;
+        changed.removeIf(cache -> !reader.isOpen(cache));
         joined.clear();
         behind.clear();
         lease = null;
@@ -217,7 +232,7 @@ final class SubscriberState {
     Sent ofAll(SubscriberLease shared, boolean renews, long nowNanos) {
         var named = hasNotices ? List.<LocalCache>of() : List.copyOf(joined);
         var listen = new Listen(id, client, shared.position, namespaces(named), renews, delivered);
-        return new Sent(listen, shared, named, nowNanos, appliedChanges);
+        return new Sent(listen, shared, named, nowNanos, appliedChanges, reader.newest());
     }
 
     /** Returns the request for some caches, which confirms nothing. */
@@ -227,11 +242,12 @@ final class SubscriberState {
                 .reduce(Position::min)
                 .orElse(new Position(Long.MAX_VALUE, 0, 0));
         var listen = new Listen(Subscribe.JOIN, client, seen, namespaces(caches), renews, delivered);
-        return new Sent(listen, null, caches, nowNanos, appliedChanges);
+        return new Sent(listen, null, caches, nowNanos, appliedChanges, reader.newest());
     }
 
     /** Returns the request that tells a writer the invalidations of the caches that it changes. */
     Sent ofWriter(Collection<LocalCache> caches, long nowNanos) {
+        changed.addAll(caches);
         boolean areSubscribed = true;
         for (var cache : caches) {
             areSubscribed &= cache.lease != null;
@@ -239,6 +255,15 @@ final class SubscriberState {
         return lease != null && areSubscribed
                 ? ofAll(lease, false, nowNanos)
                 : of(caches.stream().limit(Subscribe.NAMESPACES_MAX).toList(), false, nowNanos);
+    }
+
+    /** Returns the changed caches once for each leader and subscription, because the leader remembers them no longer than that. */
+    List<LocalCache> takeUnreported(long nowNanos) {
+        if (lease == null || lease.term == reportedTerm || !lease.isValid(nowNanos)) {
+            return List.of();
+        }
+        reportedTerm = lease.term;
+        return changed.stream().filter(cache -> cache.lease != null).limit(Subscribe.NAMESPACES_MAX).toList();
     }
 
     private static List<Namespace> namespaces(List<LocalCache> caches) {
@@ -271,17 +296,46 @@ final class SubscriberState {
     }
 
     /**
+     * Returns true for the first answer which shows that the cluster has lost a part of its history. This state then takes no more answers.
+     * A majority confirms each renewal, so its answer is otherwise never behind an earlier one.
+     */
+    boolean becomesOutdated(Sent sent, Position at) {
+        if (isOutdated) {
+            return false;
+        }
+        isOutdated = at.repeatsTermOf(reader.newest()) || (sent.listen().renews() && at.isBehind(sent.known()));
+        return isOutdated;
+    }
+
+    /**
+     * A new leader does not know for how long the cluster was away, so the client notices that outage. It also joins again, because a server
+     * that has returned from a copy may lack some of its caches.
+     */
+    private void served(Sent sent, long term, long nowNanos) {
+        boolean isNewTerm = term != servedTerm;
+        if (isNewTerm && servedTerm != 0 && lease != null && nowNanos - servedNanos >= ELECTION_NANOS_MAX) {
+            leave();
+            reader.invalidateAll();
+        }
+        servedNanos = isNewTerm || sent.atNanos() - servedNanos > 0 ? sent.atNanos() : servedNanos;
+        servedTerm = term;
+    }
+
+    /**
      * Applies the end of a request. Returns whether its caches have all invalidations up to the answer.
      *
      * @param outcome null if the request has failed
      */
     boolean answered(Sent sent, @Nullable Outcome outcome, long nowNanos) {
         var answer = decoded(sent, outcome);
+        boolean isCurrent = answer != null && !isOutdated && answer.position().term() >= reader.term();
+        if (answer != null && isCurrent && sent.listen().renews()) {
+            served(sent, answer.position().term(), nowNanos);
+        }
         var shared = sent.lease();
         boolean isOwn = shared != null
                 && shared == lease
                 && (hasNotices || sent.caches().size() == joined.size());
-        boolean isCurrent = answer != null && answer.position().term() >= reader.term();
         boolean isComplete = answer != null && isCurrent && (shared == null || (isOwn && answer.active()));
         long changesBefore = appliedChanges;
         if (answer != null && isCurrent) {

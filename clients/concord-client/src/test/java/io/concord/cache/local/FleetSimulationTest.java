@@ -67,8 +67,8 @@ class FleetSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, 0", "2000, 0", "1000000, 1"})
-    void only_the_death_of_a_busy_writer_clears_and_it_does_so_once(long pauseMillis, long clears) {
+    @CsvSource({"1000, 0", "2000, 0", "30000, 1", "1000000, 2"})
+    void the_death_of_a_busy_writer_clears_at_once_and_after_a_minute(long pauseMillis, long clears) {
         calling(rice);
         var writer = busyWriter();
         var other = instance();
@@ -80,8 +80,8 @@ class FleetSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void hits_return_after_a_death_in_a_commit_and_a_late_commit_is_evicted(boolean isBusy) {
+    @CsvSource({"false, 3000, 13", "true, 56000, 1"})
+    void hits_return_after_a_death_in_a_commit_and_a_late_commit_is_evicted(boolean isBusy, long staleMillis, long loads) {
         var writer = isBusy ? busyWriter() : calling(page);
         calling(rice);
         writer.begin(rice, false);
@@ -92,8 +92,8 @@ class FleetSimulationTest {
         assertThat(loadsWithin(1_000)).isZero();
 
         world.run(3_000);
-        world.after(3_000, rice.commitLate());
-        assertThat(loadsWithin(70_000)).isBetween(1L, 4L);
+        world.after(staleMillis, rice.commitLate());
+        assertThat(loadsWithin(70_000)).isEqualTo(loads);
     }
 
     @Test

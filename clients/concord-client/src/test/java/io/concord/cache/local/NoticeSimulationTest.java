@@ -254,8 +254,8 @@ class NoticeSimulationTest {
         }
 
         void readerMissesATerm() {
-            reader.connection.pause(5_000);
-            world.run(4_000);
+            reader.connection.pause(4_000);
+            world.run(3_000);
             writer.change(row, Change.EVICT);
             world.run(500);
             application.members.restartLeader();

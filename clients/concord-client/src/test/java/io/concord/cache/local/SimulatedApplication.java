@@ -41,6 +41,7 @@ final class SimulatedApplication {
         private final String cache;
         private final String key;
         private long version;
+        long loads;
 
         /** The version of the newest change that has returned. */
         private long floor;
@@ -206,6 +207,7 @@ final class SimulatedApplication {
             long version = row.version;
             var value = new CompletableFuture<Object>();
             loads++;
+            row.loads++;
             lastLoads.put(row, new Load(stamp, value));
             connection.later(
                     world.random.nextInt(world.random.nextDouble() < 2 * world.trouble ? 4_000 : 30),

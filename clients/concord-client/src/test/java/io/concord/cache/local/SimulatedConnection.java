@@ -61,6 +61,11 @@ final class SimulatedConnection implements StoreConnection, Timer {
     private long frozenMillis;
     private long stamp;
 
+    /** Lets the stamps rise when those of the cluster begin again. */
+    private long generationShift;
+
+    private final List<Runnable> clusterListeners = new ArrayList<>();
+
     private record Read(long atMillis, CompletableFuture<Outcome> answer) {}
 
     SimulatedConnection(World world, SimulatedMembers members) {
@@ -264,7 +269,24 @@ final class SimulatedConnection implements StoreConnection, Timer {
 
     @Override
     public long stamp() {
-        return line.newest(stamp);
+        return line.newest(shifted(stamp));
+    }
+
+    private long shifted(long clusterStamp) {
+        return clusterStamp == 0 ? 0 : clusterStamp + generationShift;
+    }
+
+    @Override
+    public StoreConnection.Subscription onNewCluster(Runnable listener) {
+        clusterListeners.add(listener);
+        return () -> clusterListeners.remove(listener);
+    }
+
+    @Override
+    public void forgetCluster() {
+        List.copyOf(clusterListeners).forEach(Runnable::run);
+        generationShift += Integer.MAX_VALUE;
+        stamp = 1;
     }
 
     @Override
@@ -279,12 +301,12 @@ final class SimulatedConnection implements StoreConnection, Timer {
 
     @Override
     public long clientStamp(long clusterStamp) {
-        return line.of(clusterStamp);
+        return line.of(shifted(clusterStamp));
     }
 
     @Override
     public long clusterStamp(long clientStamp) {
-        return line.inLog(clientStamp);
+        return line.inLog(clientStamp) - generationShift;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.core.command.Command;
 import io.concord.core.operation.Invalidated;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Outcome;
@@ -31,7 +32,7 @@ final class SimulatedLeader {
         this.world = world;
         this.members = members;
         this.view = view;
-        this.board = new NoticeBoard(term, view, world.now);
+        this.board = new NoticeBoard(new NoticeBoard.Start(term, world.now), view, members.absencesOfFollower(), world.now);
     }
 
     void advance(Subscriptions next) {
@@ -63,6 +64,10 @@ final class SimulatedLeader {
     Heard withNotices(long subscriber, Heard heard) {
         return board.withNotices(subscriber, heard);
     }
+
+    Command.Dismiss withReadersMarked(Command.Dismiss dismiss) {
+ return board.withReadersMarked(dismiss);
+}
 
     void serve(ToLeader request, Consumer<Outcome> answer) {
         var listen = request.listen();

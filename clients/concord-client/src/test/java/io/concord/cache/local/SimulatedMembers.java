@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.core.relay.Absences;
 import io.concord.core.command.Command;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
@@ -47,6 +48,9 @@ final class SimulatedMembers {
     /** Nothing commits until then, but reads continue. */
     long diskStallsUntil;
 
+    /** No timer runs until the next election. */
+    boolean isLeaderless;
+
     long commands;
     long notices;
     long polls;
@@ -54,13 +58,17 @@ final class SimulatedMembers {
     Consumer<Operation> onCommit = operation -> {};
 
     private final World world;
-    private final Keyspace keyspace = new Keyspace();
+    private Keyspace keyspace = new Keyspace();
+    private final List<Consumer<Keyspace>> log = new ArrayList<>();
     private final List<BooleanSupplier> waits = new ArrayList<>();
     private final Map<Operation, Reply> lastDeletes = new HashMap<>();
     private final Set<Long> forgottenStamps = new TreeSet<>();
     private final List<SimulatedLeader> leaders = new ArrayList<>();
     private Dismissals dismissals = new Dismissals();
     private long requests;
+
+    /** The views so far, from which the next leader has learned as a follower. */
+    private final List<Consumer<Absences>> followed = new ArrayList<>();
 
     /** The applied state of a member, and the confirmations in its memory. */
     static final class Member {
@@ -79,6 +87,9 @@ final class SimulatedMembers {
         leader.view = keyspace.view();
         elect();
         world.every(Dismissals.INTERVAL_MILLIS, () -> {
+            if (isLeaderless) {
+ return;
+}
             leaders.forEach(SimulatedLeader::pulse);
             dismissals
                     .next(leader.view, id -> present().withNotices(id, leader.heard(id)), world.now, 0)
@@ -95,6 +106,12 @@ final class SimulatedMembers {
 
     private void elect() {
         leaders.add(new SimulatedLeader(world, this, leaders.size() + 1L, leader.view.subscriptions()));
+    }
+
+    Absences absencesOfFollower() {
+        var absences = new Absences();
+        followed.forEach(view -> view.accept(absences));
+        return absences;
     }
 
     SimulatedLeader present() {
@@ -115,7 +132,8 @@ final class SimulatedMembers {
     }
 
     private void propose(Command.Dismiss dismiss) {
-        afterCommit(() -> apply(dismiss));
+        var marked = present().withReadersMarked(dismiss);
+        afterCommit(() -> apply(marked));
         if (world.has(Bug.CLOSED_CONNECTION_ENDS_LEASE)) {
             remove(dismiss.suspended());
         }
@@ -128,7 +146,25 @@ final class SimulatedMembers {
         afterCommit(() -> apply(new Command.Dismiss(0, List.of(), suspended)));
     }
 
+    /** Returns the step that restarts a single server with the log and the term of this moment. */
+    Runnable copyDisk() {
+        int entries = log.size();
+        int terms = leaders.size();
+        return () -> {
+            log.subList(entries, log.size()).clear();
+            leaders.subList(terms, leaders.size()).clear();
+            keyspace = new Keyspace();
+            keyspace.reach(formatLevel);
+            log.forEach(entry -> entry.accept(keyspace));
+            leader.view = keyspace.view();
+            follower.heard.clear();
+ followed.clear();
+            restartLeader();
+        };
+    }
+
     void restartLeader() {
+        isLeaderless = false;
         dismissals = new Dismissals();
         leader.heard.clear();
         elect();
@@ -267,8 +303,15 @@ final class SimulatedMembers {
 
     private Reply apply(Command command) {
         commands++;
+        long millis = world.now;
+        log.add(copy -> copy.apply(millis, command));
         var reply = keyspace.apply(world.now, command).reply();
         leader.view = keyspace.view();
+        if (command instanceof Command.Dismiss dismiss) {
+ followed.add(absences -> absences.dismissed(dismiss));
+}
+        var view = leader.view.subscriptions();
+        followed.add(absences -> absences.follow(view, millis));
         var following = world.has(Bug.DEPOSED_LEADER_SEES_FAREWELL) ? leaders : List.of(present());
         following.forEach(one -> one.advance(leader.view.subscriptions()));
         wake();

@@ -1,5 +1,8 @@
 package io.concord.server.raft.node;
 
+import io.concord.core.command.Command;
+import io.concord.core.relay.Absences;
+import java.time.Clock;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.protocol.ErrorCode;
@@ -52,13 +55,16 @@ final class NodeNotices implements NoticeForwarder {
     private final RelayExchange exchange;
     private final Executor answers;
     private final Waits recovering;
+    private final Clock clock;
+    private final Absences absences = new Absences();
     private final AtomicLong alarmMillis = new AtomicLong(Long.MAX_VALUE);
     private volatile @Nullable NoticeBoard board;
 
     /** The barrier that the heartbeats since the last pulse share; null if there are none. Guarded by this. */
     private @Nullable CompletableFuture<KeyspaceView> nextBarrier;
 
-    NodeNotices(RaftMember member, ReplicatedLog log, Executor answers) {
+    NodeNotices(RaftMember member, ReplicatedLog log, Clock clock, Executor answers) {
+ this.clock = clock;
         this.member = member;
         this.log = log;
         this.exchange = new RelayExchange(member.peers(), answers);
@@ -83,8 +89,12 @@ final class NodeNotices implements NoticeForwarder {
         var before = board;
         if (!status.leads() || !status.confirmed() || status.formatLevel() < FormatLevel.FIFTH) {
             board = null;
+            // A starting member replays old entries before it knows a leader.
+            if (status.leader() != null) {
+                absences.follow(view.subscriptions(), nowMillis());
+            }
         } else if (before == null || before.term() != status.term()) {
-            board = new NoticeBoard(status.term(), view.subscriptions(), nowMillis());
+            board = new NoticeBoard(new NoticeBoard.Start(status.term(), clock.millis()), view.subscriptions(), absences, nowMillis());
         } else {
             before.advance(view.subscriptions(), nowMillis());
             resume(before, answers);
@@ -167,6 +177,19 @@ final class NodeNotices implements NoticeForwarder {
     Dismissals.Heard withNotices(long subscriber, Dismissals.Heard heard) {
         var led = board;
         return led == null ? heard : led.withNotices(subscriber, heard);
+    }
+
+    /** See {@link NoticeBoard#withReadersMarked}. */
+    Command.Dismiss withReadersMarked(Command.Dismiss dismiss) {
+        var led = board;
+        return led == null ? dismiss : led.withReadersMarked(dismiss);
+    }
+
+    /** Runs on the consensus thread, for each command of the log. */
+    void applied(Command command) {
+        if (command instanceof Command.Dismiss dismiss) {
+            absences.dismissed(dismiss);
+        }
     }
 
     @Override

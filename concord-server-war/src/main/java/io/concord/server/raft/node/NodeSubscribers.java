@@ -115,7 +115,7 @@ public final class NodeSubscribers {
             logDelay(delay.client(), delay.author());
         }
         if (status.leads()) {
-            due.ifPresent(dismiss -> append(dismiss, isDismissing));
+            due.ifPresent(dismiss -> append(notices.withReadersMarked(dismiss), isDismissing));
             view.subscriptions()
                     .dueShare(id -> confirmations.heardOf(id).stamp())
                     .ifPresent(confirmed -> append(new Command.Share(clock.millis(), confirmed), isSharing));

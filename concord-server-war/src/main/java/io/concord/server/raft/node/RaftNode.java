@@ -160,12 +160,16 @@ public final class RaftNode implements AutoCloseable {
                 opened.log(),
                 store.replies(),
                 new LevelGate(formats, () -> member.status().formatLevel(), cluster::status));
-        this.notices = new NodeNotices(member, log, threads.answers());
+        this.notices = new NodeNotices(member, log, clock, threads.answers());
         this.subscribers = new NodeSubscribers(member, log, notices, clock, threads.answers());
         this.caches = new NodeCaches(
                 member, log, cluster, new ReportsHost(member, log, subscribers, clock, threads.answers()));
         store.onCommit(caches::committed);
-        store.onCommand(caches.use().removals()::applied);
+        var removals = caches.use().removals();
+store.onCommand((command, applied) -> {
+removals.applied(command, applied);
+notices.applied(command);
+});
         member.onLeadershipChange(this::leadershipChanged);
     }
 

@@ -121,7 +121,8 @@ public sealed interface Command {
     /**
      * Ends subscribers that are late or silent, in two steps. Unknown ids are ignored.
      *
-     * @param suspended get no lease any more, but writers still wait for them
+     * @param suspended get no lease any more, but writers still wait for them. An id that is also removed changes no state; it tells
+     *     the next leader that the subscriber has changed no cache
      * @param removed were suspended by an earlier command, which the leader has applied at least one lease ago
      */
     record Dismiss(long timeMillis, List<Long> suspended, List<Long> removed) implements Command {

@@ -33,14 +33,15 @@ final class Journal {
     private final Map<Namespace, Long> forgotten = new HashMap<>();
 
     private long newestForgotten = EARLIER;
-    private long number = EARLIER;
+    private long number;
     /** Earlier leaders can have had notices up to this number. */
     private long earlierUntil = EARLIER;
 
     private int size;
 
     /** @param caches those that can have had notices of earlier leaders */
-    Journal(Iterable<Namespace> caches) {
+    Journal(Iterable<Namespace> caches, long firstNumber) {
+ this.number = firstNumber + EARLIER;
         caches.forEach(cache -> forgotten.put(cache, EARLIER));
     }
 
@@ -62,10 +63,21 @@ final class Journal {
         while (size > SIZE_MAX) {
             var oldest = entries.remove();
             size -= sizeOf(oldest.parts());
-            newestForgotten = oldest.number();
-            oldest.parts().forEach(part -> forgotten.put(part.namespace(), oldest.number()));
+            oldest.parts().forEach(part -> forget(part.namespace(), oldest.number()));
         }
         return number;
+    }
+
+    private void forget(Namespace cache, long last) {
+        forgotten.merge(cache, last, Math::max);
+        newestForgotten = Math.max(newestForgotten, last);
+    }
+
+    /** Clears any number of caches as a precaution, and returns the number of that clear. */
+    long clear(List<Namespace> caches) {
+        long cleared = add(null, List.of());
+        caches.forEach(cache -> forget(cache, cleared));
+        return cleared;
     }
 
     /** Notes that a writer may have used an earlier leader until now. A client that adds a cache later must drop the loads up to here. */

@@ -1,5 +1,6 @@
 package io.concord.core.relay;
 
+import io.concord.core.command.Command;
 import io.concord.core.model.Author;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Invalidated;
@@ -45,6 +46,9 @@ public final class NoticeBoard {
     private final Journal journal;
     private final OpenAnnouncements announcements = new OpenAnnouncements();
     private final Readers readers;
+    private final Absences absences;
+    private final WriterCaches changed;
+    private final Silence silence;
     /** The writers that counted as dead. With a lease they would trust their announcements, so they get none until those are confirmed again. */
     private final Map<Writer, Posted> returned = new HashMap<>();
 
@@ -54,11 +58,23 @@ public final class NoticeBoard {
     private long pulsedMillis;
     private long servedMillis;
 
+    /** A term, and the time of the wall clock at which its leader began. */
+    public record Start(long term, long wallMillis) {}
+
+    /** Begins a term on a member that knows nothing of earlier ones. */
+    NoticeBoard(long term, Subscriptions view, long nowMillis) {
+        this(new Start(term, 0), view, new Absences(), nowMillis);
+    }
+
     /** Begins a term. The view must contain all entries of earlier terms. */
-    public NoticeBoard(long term, Subscriptions view, long nowMillis) {
-        this.term = term;
+    public NoticeBoard(Start start, Subscriptions view, Absences absences, long nowMillis) {
+        absences.follow(view, nowMillis);
+        this.term = start.term();
         this.led = view;
-        this.journal = new Journal(view.caches());
+        this.absences = absences;
+        this.changed = new WriterCaches(absences);
+        this.silence = new Silence(nowMillis);
+        this.journal = new Journal(view.caches(), Position.firstNumber(start.wallMillis()));
         this.readers = new Readers(term, view, nowMillis);
         this.pulsedMillis = nowMillis;
         this.servedMillis = nowMillis;
@@ -73,6 +89,7 @@ public final class NoticeBoard {
     public synchronized void advance(Subscriptions view, long nowMillis) {
         led = view;
         readers.advance(view, nowMillis);
+        absences.advance(view, nowMillis);
     }
 
     /** Runs the timers. Call it as often as {@link Dismissals#next}. */
@@ -82,6 +99,9 @@ public final class NoticeBoard {
         if (readers.all().size() < 2) {
             servedMillis = nowMillis;
         }
+        if (readers.all().isEmpty()) {
+ silence.excuse(nowMillis);
+}
         readers.expire(nowMillis);
         returned.values().removeIf(posted -> posted.awaited() == null);
         journal.retain(led::isOpen);
@@ -89,7 +109,9 @@ public final class NoticeBoard {
             relay(null, recovery.giveUp(nowMillis), nowMillis);
             endRecoveryIfOver();
         }
-        relay(null, announcements.due(writer -> recovery != null && recovery.awaits(writer), nowMillis), nowMillis);
+        relay(null, announcements.due(writer -> recovery != null && recovery.awaits(writer), absences::has, nowMillis), nowMillis);
+        relay(null, changed.due(nowMillis), nowMillis);
+        changed.retain(led, readers.all().size());
     }
 
     private void noticeOutage(long nowMillis) {
@@ -123,7 +145,12 @@ public final class NoticeBoard {
     public synchronized boolean heard(Listen request, Author author, long nowMillis) {
         var client = new Writer(author, request.client());
         var reader = readers.find(request.subscriber(), client);
+        // A request under a removed id is no return, because the client may not get the answer.
+        if (request.subscriber() == Subscribe.JOIN) {
+            absences.end(client);
+        }
         if (reader != null) {
+            changed.meet(client);
             readers.confirm(reader, Math.min(request.seen().numberIn(term), journal.number()), nowMillis);
             if (request.renews() && !reader.subscriber.suspended()) {
                 reader.renewalGapMillis = nowMillis - reader.renewedMillis;
@@ -156,6 +183,10 @@ public final class NoticeBoard {
 
     /** Notes that a majority has just confirmed the term for a client's request. Call it before that request's answer. */
     public synchronized void served(long nowMillis) {
+        // No recovery can wait for a writer that has started and stopped within the outage.
+        if (silence.end(nowMillis)) {
+            readers.broadcast(journal.clear(led.caches()));
+        }
         noticeOutage(nowMillis);
         servedMillis = nowMillis;
         if (recovery != null && !recovery.isReached()) {
@@ -184,6 +215,8 @@ public final class NoticeBoard {
         for (var notice : request.notices()) {
             var parts = new ArrayList<>(notice.evicted());
             parts.removeIf(part -> !led.isOpen(part.namespace()));
+            changed.add(writer, parts);
+            changed.add(writer, notice.onCrash());
             if (all.addAll(parts)) {
                 journal.add(writer, parts);
             }
@@ -254,6 +287,18 @@ public final class NoticeBoard {
                         reader.confirmed,
                         reader.due,
                         reader.isOver && !announcements.hasAnyOf(reader.client));
+    }
+
+    /** Names each removed subscriber that has changed no cache also as suspended, so that no later leader clears its caches. */
+    public synchronized Command.Dismiss withReadersMarked(Command.Dismiss dismiss) {
+        var suspended = new ArrayList<>(dismiss.suspended());
+        for (long id : dismiss.removed()) {
+            var reader = readers.find(id);
+            if (reader != null && changed.isReader(reader.client)) {
+                suspended.add(id);
+            }
+        }
+        return new Command.Dismiss(dismiss.timeMillis(), suspended, dismiss.removed());
     }
 
     /** Answers a request, with the newest view of this member. */

@@ -24,6 +24,12 @@ final class OpenAnnouncements {
     /** The silence after which a writer counts as dead. It ends while the writer is still subscribed, so an election loses no eviction. */
     static final long SILENT_MILLIS_MAX = Subscribe.LEASE_MILLIS + 250;
 
+    /** Below a client's default timeout, so an eviction follows each commit before a writer that is cut off gives up. */
+    private static final long REPEAT_MILLIS_MAX = 2 * SILENT_MILLIS_MAX;
+
+    /** A clear is too expensive to be repeated for a whole minute. */
+    private static final long CLEARS_END_MILLIS = 4 * SILENT_MILLIS_MAX;
+
     /** Counts as {@link Journal#sizeOf} does. */
     private static final int SIZE_MAX = 1 << 18;
 
@@ -123,21 +129,23 @@ final class OpenAnnouncements {
      * Ends the announcements that have expired, and returns the evictions that are due.
      *
      * @param isExcused tests whether an outage explains a writer's silence
+     * @param isAbsent tests whether the leader will clear a writer's caches anyway
      */
-    List<Notice.Part> due(Predicate<Writer> isExcused, long nowMillis) {
+    List<Notice.Part> due(Predicate<Writer> isExcused, Predicate<Writer> isAbsent, long nowMillis) {
         var parts = new ArrayList<Notice.Part>();
         var expired = new ArrayList<Id>();
         byWriter.forEach((writer, own) -> {
             for (var one : own.open.values()) {
                 if (nowMillis - one.sinceMillis() >= Notice.OPEN_MILLIS_MAX) {
                     expired.add(one.id());
-                    if (!(own.isDead() && one.notice().isShared())) {
+                    if (!(own.isDead() && isAbsent.test(writer))) {
                         one.parts().forEach(parts::add);
                     }
                 }
             }
             long silentMillis = nowMillis - own.heardMillis;
-            if (silentMillis >= Math.max(SILENT_MILLIS_MAX, 2 * own.evictedAfterMillis) && !isExcused.test(writer)) {
+            long gapMillis = own.isDead() ? Math.min(own.evictedAfterMillis, REPEAT_MILLIS_MAX) : SILENT_MILLIS_MAX;
+            if (silentMillis >= own.evictedAfterMillis + gapMillis && !isExcused.test(writer)) {
                 evict(own, parts);
                 own.evictedAfterMillis = silentMillis;
             }
@@ -146,11 +154,11 @@ final class OpenAnnouncements {
         return parts;
     }
 
-    /** A clear is too expensive to be repeated before the expiry. */
     private void evict(Own own, List<Notice.Part> due) {
         for (var one : own.open.values()) {
             blocking.remove(one.id());
-            one.parts().filter(part -> !(own.isDead() && part.isClear())).forEach(due::add);
+            boolean clears = one.notice().isShared() ? !own.isDead() : own.evictedAfterMillis < CLEARS_END_MILLIS;
+            one.parts().filter(part -> clears || !part.isClear()).forEach(due::add);
         }
     }
 

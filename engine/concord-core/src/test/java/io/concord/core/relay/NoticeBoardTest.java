@@ -147,27 +147,27 @@ class NoticeBoardTest {
     }
 
     @Test
-    void the_keys_of_a_silent_writer_are_freed_and_evicted_at_growing_intervals() {
+    void the_keys_of_a_silent_writer_are_freed_and_evicted_repeatedly() {
         writer.post(new Notice(5, OF_TEA, List.of()));
         reader.read();
 
-        assertThat(secondsWithNotices()).containsExactly(3L, 5L, 10L, 19L, 37L, 61L);
+        assertThat(secondsWithNotices()).containsExactly(3L, 5L, 10L, 14L, 19L, 23L, 28L, 32L, 37L, 41L, 46L, 50L, 55L, 59L, 61L);
     }
 
     @Test
-    void a_clear_on_crash_is_repeated_only_at_its_expiry() {
+    void a_clear_on_crash_is_repeated_twice_and_at_its_expiry() {
         writer.post(new Notice(5, List.of(), List.of(new Notice.Part(PRICES, List.of()))));
 
-        assertThat(secondsWithNotices()).containsExactly(3L, 61L);
+        assertThat(secondsWithNotices()).containsExactly(3L, 5L, 10L, 61L);
     }
 
     @Test
-    void a_shared_announcement_clears_once_as_a_precaution() {
+    void a_shared_announcement_clears_as_a_precaution_and_again_after_a_minute() {
         writer.post(new Notice(-5, List.of(), List.of(new Notice.Part(PRICES, List.of()))));
         run(3_000);
 
         assertThat(reader.readCache().noticed().isPrecaution()).isTrue();
-        assertThat(secondsWithNotices()).isEmpty();
+        assertThat(secondsWithNotices()).containsExactly(61L);
     }
 
     @Test

@@ -1,0 +1,81 @@
+package io.concord.core.relay;
+
+import io.concord.core.command.Command;
+import java.util.Set;
+import java.util.HashSet;
+import io.concord.core.model.Namespace;
+import io.concord.core.operation.Notice;
+import io.concord.core.operation.Subscribe;
+import io.concord.core.state.Subscriptions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The clients that have vanished without unsubscribing, and may have lost evictions. Every member learns them from the log, so an
+ * election does not forget them. Times are monotonic milliseconds. Thread-safe.
+ */
+public final class Absences {
+    /** The log removes a subscriber a lease after its last renewal, so the client has a minute to return. */
+    private static final long DUE_MILLIS = Notice.OPEN_MILLIS_MAX - Subscribe.LEASE_MILLIS;
+
+    /** By then a leader has cleared the caches, or the instances have dropped their values for lack of a leader. */
+    private static final long KEPT_MILLIS = DUE_MILLIS + 10_000;
+
+    private record Absence(List<Namespace> caches, long sinceMillis) {}
+
+    private final Map<Writer, Absence> byClient = new HashMap<>();
+    /** The subscribers that have been removed since the last view, and have changed no cache. */
+    private final Set<Long> readers = new HashSet<>();
+
+    private @Nullable Subscriptions last;
+
+    /** Takes a command of the log, before the view that contains it. See {@link NoticeBoard#withReadersMarked}. */
+    public synchronized void dismissed(Command.Dismiss dismiss) {
+        dismiss.removed().stream().filter(Set.copyOf(dismiss.suspended())::contains).forEach(readers::add);
+    }
+
+    /** Takes the next view of a member that does not lead. */
+    public synchronized void follow(Subscriptions view, long nowMillis) {
+        byClient.values().removeIf(absence -> nowMillis - absence.sinceMillis() > KEPT_MILLIS);
+        advance(view, nowMillis);
+    }
+
+    synchronized void advance(Subscriptions view, long nowMillis) {
+        var before = last;
+        last = view;
+        if (before == null || view.hasSameSubscribers(before)) {
+            return;
+        }
+        for (var one : before.all()) {
+            if (one.relayed() && one.suspended() && view.find(one.id()).isEmpty() && !readers.contains(one.id())) {
+                byClient.put(Writer.of(one), new Absence(one.namespaces(), nowMillis));
+            }
+        }
+        readers.clear();
+        if (!byClient.isEmpty()) {
+            view.all().forEach(one -> end(Writer.of(one)));
+        }
+    }
+
+    synchronized void end(Writer client) {
+        byClient.remove(client);
+    }
+
+    synchronized boolean has(Writer client) {
+        return byClient.containsKey(client);
+    }
+
+    /** Removes the clients that have not returned in time, and returns them with the caches of their subscriptions. */
+    synchronized Map<Writer, List<Namespace>> takeDue(long nowMillis) {
+        var due = new HashMap<Writer, List<Namespace>>();
+        byClient.forEach((client, absence) -> {
+            if (nowMillis - absence.sinceMillis() >= DUE_MILLIS) {
+                due.put(client, absence.caches());
+            }
+        });
+        due.keySet().forEach(this::end);
+        return due;
+    }
+}
