@@ -119,6 +119,7 @@ public final class EmbeddedServer implements Server {
     @Override
     public void reset(Object mark, boolean keepNamespaces) {
         faults.clear();
+        running().node().member().subscribers().forgetAbsences();
         edits().reset((KeyspaceView) mark, keepNamespaces);
     }
 

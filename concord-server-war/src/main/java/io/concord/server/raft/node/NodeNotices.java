@@ -162,6 +162,10 @@ final class NodeNotices implements NoticeForwarder {
         }
     }
 
+    void forgetAbsences() {
+        absences.clear();
+    }
+
     boolean isRecovering() {
         var led = board;
         return led != null && led.isRecovering();

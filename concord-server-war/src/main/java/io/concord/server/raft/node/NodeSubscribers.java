@@ -74,6 +74,11 @@ public final class NodeSubscribers {
         lagsMillis = millis;
     }
 
+    /** Keeps a writer that has vanished in one test from clearing the caches of a later test. */
+    public void forgetAbsences() {
+        notices.forgetAbsences();
+    }
+
     /** Lets this node, while it leads, log each client that delays writers. */
     public synchronized void logDelays() {
         logsDelays = true;

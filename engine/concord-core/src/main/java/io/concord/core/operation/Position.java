@@ -20,7 +20,7 @@ public record Position(long stamp, long term, long number) {
 
     /** Returns whether two different leaders have made these positions in one term. */
     public boolean repeatsTermOf(Position other) {
-        return term == other.term && number >> COUNT_BITS != other.number >> COUNT_BITS;
+        return term == other.term && (number >> COUNT_BITS) != (other.number >> COUNT_BITS);
     }
 
     /** Returns whether the other position has invalidations that this one lacks. */

@@ -63,6 +63,10 @@ public final class Absences {
         byClient.remove(client);
     }
 
+    public synchronized void clear() {
+        byClient.clear();
+    }
+
     synchronized boolean has(Writer client) {
         return byClient.containsKey(client);
     }
