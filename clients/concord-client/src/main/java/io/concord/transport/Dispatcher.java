@@ -2,6 +2,7 @@ package io.concord.transport;
 
 import io.concord.settings.TransportSettings;
 import io.concord.transport.runtime.Failure;
+import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.TransportEnvironment;
 import io.concord.transport.token.TokenSource;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ final class Dispatcher implements AutoCloseable {
     private final Endpoints endpoints;
     private final Attempts attempts;
     private final OperationQueue queue;
+    private final @Nullable Timeouts timeouts;
     private final BatchLinger linger = new BatchLinger();
     private @Nullable Alarm alarm;
     private Runnable cancelGathering = () -> {};
@@ -45,6 +47,18 @@ final class Dispatcher implements AutoCloseable {
             TokenSource tokens,
             Exchange exchange,
             TransportEnvironment environment) {
+        this(settings, endpoints, tokens, exchange, environment, null);
+    }
+
+    /** @param timeouts null if each deadline is final */
+    Dispatcher(
+            TransportSettings settings,
+            Endpoints endpoints,
+            TokenSource tokens,
+            Exchange exchange,
+            TransportEnvironment environment,
+            @Nullable Timeouts timeouts) {
+        this.timeouts = timeouts;
         this.settings = settings;
         this.endpoints = endpoints;
         this.tokens = tokens;
@@ -94,6 +108,17 @@ final class Dispatcher implements AutoCloseable {
         synchronized (lock) {
             endpoints.prefer(leader, now());
         }
+    }
+
+    /** Ends the pause of an endpoint that has served a request beside the batches. It replaces a current endpoint that fails. */
+    void servesAgain(Endpoint endpoint) {
+        synchronized (lock) {
+            endpoint.served();
+            if (endpoints.current().isFailing()) {
+                endpoints.prefer(endpoint, now());
+            }
+        }
+        environment.worker().execute(this::sendReady);
     }
 
     /** Returns the endpoint that requests are sent to now. */
@@ -286,19 +311,46 @@ final class Dispatcher implements AutoCloseable {
         if (alarm != null) {
             alarm.off().run();
         }
-        alarm = queue.nextDeadlineNanos()
-                .map(next -> new Alarm(next, environment.timer().after(Math.max(1, next - now()), this::onDeadline)))
-                .orElse(null);
+        alarm = queue.nextDeadlineNanos().map(this::alarmFor).orElse(null);
     }
 
-    private void onDeadline() {
+    /** The timer first fires when the fresh attempt is due. */
+    private Alarm alarmFor(long deadlineNanos) {
+        long attempt = deadlineNanos - (timeouts == null ? 0 : timeouts.attemptNanos());
+        long due = attempt - now() > 0 ? attempt : deadlineNanos;
+        return new Alarm(deadlineNanos, environment.timer().after(Math.max(1, due - now()), () -> onAlarm(due)));
+    }
+
+    private void onAlarm(long dueNanos) {
+        Optional<Long> next;
         List<PendingOperation> due;
         synchronized (lock) {
+            long now = now();
+            if (timeouts != null) {
+                timeouts.noteTimer(dueNanos);
+                restartTimeouts(timeouts, now);
+            }
             due = failed(
-                    queue.dueBy(now()), "the timeout of " + settings.timeout().toMillis() + " ms has expired");
+                    queue.dueBy(now), "the timeout of " + settings.timeout().toMillis() + " ms has expired");
             setAlarm();
+            next = queue.nextDeadlineNanos();
         }
         complete(due);
+        if (timeouts != null && next.isPresent() && next.get() - now() <= timeouts.attemptNanos()) {
+            timeouts.attemptBefore(next.get());
+        }
+    }
+
+    /** An operation that waits for another client has reached the cluster, so the fresh attempt tells nothing new about it. */
+    private void restartTimeouts(Timeouts rule, long nowNanos) {
+        for (var pending : queue.dueBy(nowNanos)) {
+            boolean restarts = pending.recallPauseNanos() > 0
+                    ? rule.restartsAfterPause(pending.deadlineNanos(), pending.restarts())
+                    : rule.restarts(pending.deadlineNanos(), pending.restarts());
+            if (restarts && pending.hasWholeTimeout()) {
+                queue.restartTimeout(pending, nowNanos);
+            }
+        }
     }
 
     /** Ends operations without an outcome. The caller must complete their stages. */

@@ -37,6 +37,10 @@ final class Endpoint {
         inFlight--;
     }
 
+    boolean isFailing() {
+        return failures > 0;
+    }
+
     void served() {
         failures = 0;
     }

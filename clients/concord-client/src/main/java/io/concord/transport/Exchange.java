@@ -1,6 +1,9 @@
 package io.concord.transport;
 
+import io.concord.core.protocol.batch.BatchCodec;
+import io.concord.core.protocol.batch.BatchRequest;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +24,15 @@ interface Exchange extends Sender {
         /** Creates a batch for any cluster. */
         Post(byte[] body, long timeoutNanos, long answerBytesMax) {
             this(body, timeoutNanos, answerBytesMax, Generation.FIRST);
+        }
+
+        /** Returns a batch without operations, whose answer shows that the node lives. */
+        static Post empty(long timeoutNanos, Generation generation) {
+            return new Post(
+                    BatchCodec.encode(new BatchRequest(List.of())),
+                    timeoutNanos,
+                    AnswerLimit.bytesOf(List.of()),
+                    generation);
         }
 
         /** Returns the timeout as it is sent to the server: at least 1. */
@@ -49,6 +61,11 @@ interface Exchange extends Sender {
     /** Returns false while DNS fails for the endpoint. */
     default boolean canConnect(URI endpoint) {
         return true;
+    }
+
+    /** Returns how many messages the standing connection to the endpoint has received; 0 if there is none. */
+    default long messagesFrom(URI endpoint) {
+        return 0;
     }
 
     /** Closes the standing connection to the endpoint, if there is one. */

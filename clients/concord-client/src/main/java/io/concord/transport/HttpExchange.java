@@ -20,6 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -75,11 +76,32 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     @Override
     public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
+        return postWith(client, endpoint, token, post);
+    }
+
+    /** Like {@link #post}. It needs a client of its own, because no request can bypass the JDK's pool of connections. */
+    CompletableFuture<Answer> postOnNewConnection(URI endpoint, Optional<String> token, Post post) {
+        var ownEnd = new HttpClientExecutor(aside);
+        HttpClient own;
+        synchronized (this) {
+            own = client == null ? null : clients.executor(ownEnd).build();
+        }
+        return postWith(own, endpoint, token, post).whenComplete((answer, never) -> {
+            if (own != null && isSuspended) {
+                ownEnd.awaitEndOf(own);
+            } else if (own != null) {
+                ownEnd.of(own);
+            }
+        });
+    }
+
+    private CompletableFuture<Answer> postWith(
+            @Nullable HttpClient http, URI endpoint, Optional<String> token, Post post) {
         var request = request(endpoint, Routes.BATCH + "?" + timeout(post.timeoutMillis()), token)
                 .header("Content-Type", BatchCodec.MEDIA_TYPE)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(post.body()));
         return answer(
-                sendTo(post.generation(), request, post.timeoutNanos() + GRACE_NANOS, post.answerBytesMax()),
+                sendTo(http, post.generation(), request, post.timeoutNanos() + GRACE_NANOS, post.answerBytesMax()),
                 AnswerReader::read,
                 endpoint);
     }
@@ -89,7 +111,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
             URI endpoint, Optional<String> token, Request request, long timeoutNanos, long heldNanos) {
         var timeout = Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNanos)) + "ms";
         var builder = request(endpoint, request.with(QueryParameters.TIMEOUT, timeout), token);
-        var sent = sendTo(cluster.current(), builder, timeoutNanos + heldNanos + GRACE_NANOS, ANSWER_BYTES_MAX);
+        var sent = sendTo(client, cluster.current(), builder, timeoutNanos + heldNanos + GRACE_NANOS, ANSWER_BYTES_MAX);
         var answer = answer(sent, AnswerReader::readOther, endpoint);
         if (heldNanos > HELD_NANOS_MAX) {
             var limit = timer.after(
@@ -131,7 +153,8 @@ final class HttpExchange implements Exchange, AutoCloseable {
     @Override
     public CompletableFuture<Answer> status(URI endpoint, Optional<String> token, long timeoutNanos) {
         var request = request(endpoint, Routes.CLUSTER_STATUS, token).GET().build();
-        return answer(send(request, timeoutNanos, BoundedBody.PROBLEM_BYTES_MAX), AnswerReader::readOther, endpoint);
+        return answer(
+                send(client, request, timeoutNanos, BoundedBody.PROBLEM_BYTES_MAX), AnswerReader::readOther, endpoint);
     }
 
     /** Returns the HTTP client, for requests that stay open, such as watches; null while suspended, and after {@link #close}. */
@@ -189,6 +212,30 @@ final class HttpExchange implements Exchange, AutoCloseable {
         end.awaitEndOf(ended);
     }
 
+    /**
+     * Fails the requests in flight, and lets later ones use new connections.
+     *
+     * @param endOthers ends the streams and standing connections
+     */
+    void reconnect(Runnable endOthers) {
+        HttpClient ended;
+        HttpClientExecutor oldEnd;
+        synchronized (this) {
+            ended = client;
+            if (ended == null) {
+                return;
+            }
+            var newEnd = new HttpClientExecutor(aside);
+            client = clients.executor(newEnd).build();
+            oldEnd = end;
+            end = newEnd;
+        }
+        var stuck = List.copyOf(underWay.values());
+        endOthers.run();
+        stuck.forEach(Runnable::run);
+        oldEnd.of(ended);
+    }
+
     synchronized void resume() {
         if (isSuspended) {
             end = new HttpClientExecutor(aside);
@@ -203,8 +250,13 @@ final class HttpExchange implements Exchange, AutoCloseable {
 
     /** Sends a request that only one cluster may carry out. Cancelling the result ends the request. */
     private CompletableFuture<HttpResponse<byte[]>> sendTo(
-            Generation generation, HttpRequest.Builder request, long timeoutNanos, long answerBytesMax) {
-        var sent = send(request.header(Headers.CLUSTER, generation.clusterId()).build(), timeoutNanos, answerBytesMax);
+            @Nullable HttpClient http,
+            Generation generation,
+            HttpRequest.Builder request,
+            long timeoutNanos,
+            long answerBytesMax) {
+        var sent = send(
+                http, request.header(Headers.CLUSTER, generation.clusterId()).build(), timeoutNanos, answerBytesMax);
         var answered = sent.thenApply(response -> {
             cluster.learn(generation, response.headers());
             return response;
@@ -213,9 +265,10 @@ final class HttpExchange implements Exchange, AutoCloseable {
         return answered;
     }
 
-    private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request, long timeoutNanos, long answerBytesMax) {
-        var http = client;
-        if (http == null) {
+    private CompletableFuture<HttpResponse<byte[]>> send(
+            @Nullable HttpClient http, HttpRequest request, long timeoutNanos, long answerBytesMax) {
+        var before = client;
+        if (http == null || before == null) {
             return CompletableFuture.failedFuture(new IllegalArgumentException(
                     isSuspended ? "the application is stopped" : "the connection is closed"));
         }
@@ -229,7 +282,7 @@ final class HttpExchange implements Exchange, AutoCloseable {
             timeout.run();
             underWay.remove(underWayKey);
         });
-        if (!http.equals(client)) {
+        if (!before.equals(client)) {
             giveUp(known, answered);
         }
         return answered;

@@ -18,6 +18,7 @@ import io.concord.transport.http.HostNames;
 import io.concord.transport.http.Tls;
 import io.concord.transport.runtime.ClientThreads;
 import io.concord.transport.runtime.Failure;
+import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.Timer;
 import io.concord.transport.runtime.TransportEnvironment;
 import io.concord.transport.token.ExpiryWatch;
@@ -56,6 +57,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private final Liveness liveness;
     private final Optional<StartCheck> startCheck;
     private final Dispatcher dispatcher;
+    private final Timeouts timeouts;
     private final Requests requests;
     private final UnbatchedRequests loans;
     private final LeaderSearch leaderSearch;
@@ -77,6 +79,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private HttpStoreConnection(
             ClientSettings settings,
             @Nullable EmbeddedLink link,
+            boolean hasCaches,
             Function<Failure, ? extends RuntimeException> exceptions) {
         this.link = link;
         this.timeout = settings.transport().timeout();
@@ -107,8 +110,11 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
                 ? Optional.empty()
                 : Optional.of(
                         new StartCheck(uris, liveness, settings.transport().connectTimeout()));
-        var exchange = new JudgedExchange(direct, liveness);
-        dispatcher = new Dispatcher(settings.transport(), endpoints, tokens, exchange, environment);
+        var exchange = new JudgedExchange(
+                direct, liveness, hasCaches ? new SilenceWatch(direct, http, environment, this::reconnect) : null);
+        timeouts = new Timeouts(timeout, environment.nanoTime(), nanos -> attemptAfresh(endpoints.all(), nanos));
+        dispatcher = new Dispatcher(
+                settings.transport(), endpoints, tokens, exchange, environment, hasCaches ? timeouts : null);
         requests = new Requests(
                 dispatcher.failover(),
                 tokens,
@@ -127,19 +133,25 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
      */
     public static HttpStoreConnection open(
             ClientSettings settings, Function<Failure, ? extends RuntimeException> exceptions) {
-        var link = settings.embedded().map(EmbeddedAddress::link).orElse(null);
-        return new HttpStoreConnection(link == null ? settings : settings.at(link), link, exceptions);
+        return open(settings, false, exceptions);
     }
 
-    /** Like {@link #open}. If the endpoint is that of a store in this JVM, local values also follow its time. */
+    private static HttpStoreConnection open(
+            ClientSettings settings, boolean hasCaches, Function<Failure, ? extends RuntimeException> exceptions) {
+        var link = settings.embedded().map(EmbeddedAddress::link).orElse(null);
+        return new HttpStoreConnection(link == null ? settings : settings.at(link), link, hasCaches, exceptions);
+    }
+
+    /** Like {@link #open}, with {@link Timeouts} and a {@link SilenceWatch}. If the endpoint is that of a store in this JVM, local values also follow its time. */
     public static HttpStoreConnection openForCaches(
             ClientSettings settings, ClassLoader loader, Function<Failure, ? extends RuntimeException> exceptions) {
         return settings.embedded().isPresent()
-                ? open(settings, exceptions)
+                ? open(settings, true, exceptions)
                 : new HttpStoreConnection(
                         settings,
                         EmbeddedAddress.linkAt(settings.address().endpoints(), loader)
                                 .orElse(null),
+                        true,
                         exceptions);
     }
 
@@ -184,6 +196,27 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     @Override
     public Duration timeout() {
         return timeout;
+    }
+
+    @Override
+    public Runnable afterTimeout(Timer timer, Runnable task) {
+        return timeouts.start(timer, task);
+    }
+
+    private CompletionStage<Boolean> attemptAfresh(List<Endpoint> endpoints, long nanos) {
+        return new FreshAttempt(http, tokens, environment, nanos).run(endpoints).thenApply(serving -> {
+            serving.ifPresent(dispatcher::servesAgain);
+            return serving.isPresent();
+        });
+    }
+
+    private void reconnect() {
+        http.reconnect(this::endStreams);
+    }
+
+    private void endStreams() {
+        watches.forEach(WatchStream::endStream);
+        standing.ifPresent(StandingExchange::disconnectAll);
     }
 
     @Override
@@ -402,10 +435,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
             return () -> {};
         }
         tokens.setSuspended(true);
-        http.suspend(() -> {
-            watches.forEach(WatchStream::endStream);
-            standing.ifPresent(StandingExchange::disconnectAll);
-        });
+        http.suspend(this::endStreams);
         return () -> {
             requestIds.renew();
             tokens.setSuspended(false);

@@ -3,6 +3,7 @@ package io.concord.transport;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An exchange that reports its answers to {@link Liveness}, and ends the attempts that an avoided member holds. It discards late
@@ -14,8 +15,15 @@ final class JudgedExchange implements Exchange {
 
     private final Exchange exchange;
     private final Liveness liveness;
+    private final @Nullable SilenceWatch silence;
 
     JudgedExchange(Exchange exchange, Liveness liveness) {
+        this(exchange, liveness, null);
+    }
+
+    /** @param silence sends the batches through the same exchange; null for a client without caches */
+    JudgedExchange(Exchange exchange, Liveness liveness, @Nullable SilenceWatch silence) {
+        this.silence = silence;
         this.exchange = exchange;
         this.liveness = liveness;
     }
@@ -27,11 +35,11 @@ final class JudgedExchange implements Exchange {
 
     @Override
     public CompletableFuture<Answer> post(URI endpoint, Optional<String> token, Post post) {
-        return exchange.post(endpoint, token, post)
-                .thenApply(
-                        answer -> answer instanceof Answer.Replied && !cluster().accepts(post.generation())
-                                ? REPLACED
-                                : reported(endpoint, answer));
+        var sent = silence == null ? exchange.post(endpoint, token, post) : silence.post(endpoint, token, post);
+        return sent.thenApply(
+                answer -> answer instanceof Answer.Replied && !cluster().accepts(post.generation())
+                        ? REPLACED
+                        : reported(endpoint, answer));
     }
 
     @Override

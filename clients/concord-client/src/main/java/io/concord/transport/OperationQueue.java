@@ -181,6 +181,12 @@ final class OperationQueue {
                 .toList();
     }
 
+    void restartTimeout(PendingOperation pending, long nowNanos) {
+        open.remove(pending);
+        pending.restartTimeout(nowNanos);
+        open.add(pending);
+    }
+
     /** Returns the operations that are not done. */
     List<PendingOperation> all() {
         return List.copyOf(open);

@@ -29,6 +29,8 @@ final class PendingOperation {
     private long caller;
     private long submittedNanos;
     private long leftNanos = Long.MAX_VALUE;
+    private boolean hasWholeTimeout;
+    private int restarts;
     private int attempts;
     private long recallPauseNanos;
     private boolean underWay;
@@ -67,7 +69,22 @@ final class PendingOperation {
         number = ofConnection;
         caller = Thread.currentThread().getId();
         submittedNanos = nowNanos;
+        hasWholeTimeout = leftNanos >= timeoutNanos;
         leftNanos = Math.min(leftNanos, timeoutNanos);
+    }
+
+    /** Returns false if the caller has a deadline of its own, such as that of its turn at a writer. */
+    boolean hasWholeTimeout() {
+        return hasWholeTimeout;
+    }
+
+    void restartTimeout(long nowNanos) {
+        submittedNanos = nowNanos;
+        restarts++;
+    }
+
+    int restarts() {
+        return restarts;
     }
 
     /** Must be called before the operation is submitted. */

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,7 @@ final class StandingConnection {
     private final AtomicInteger quietTicks = new AtomicInteger();
 
     private final AtomicInteger idleTicks = new AtomicInteger();
+    private final AtomicLong received = new AtomicLong();
 
     /** Null until the handshake is done. */
     private volatile @Nullable FrameWriter writer;
@@ -285,7 +287,12 @@ final class StandingConnection {
         }
     }
 
+    long messagesReceived() {
+        return received.get();
+    }
+
     private void receive(Frames.Message message) {
+        received.incrementAndGet();
         quietTicks.set(0);
         if (message.opcode() == Frames.BINARY) {
             receive(message.payload());

@@ -1,13 +1,10 @@
 package io.concord.transport;
 
-import io.concord.core.protocol.batch.BatchCodec;
-import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.transport.http.HostNames;
 import io.concord.transport.runtime.Backoff;
 import io.concord.transport.runtime.TransportEnvironment;
 import io.concord.transport.websocket.Handshake;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -95,15 +92,16 @@ final class StandingExchange implements Exchange, AutoCloseable {
         return (hasConnection(endpoint) ? names.resolves(endpoint) : CompletableFuture.completedFuture(true))
                 .thenCompose(resolves -> resolves
                         ? http.status(endpoint, token, timeoutNanos)
-                        : post(endpoint, token, emptyBatch(timeoutNanos)));
+                        : post(
+                                endpoint,
+                                token,
+                                Post.empty(timeoutNanos, cluster().current())));
     }
 
-    private Post emptyBatch(long timeoutNanos) {
-        return new Post(
-                BatchCodec.encode(new BatchRequest(List.of())),
-                timeoutNanos,
-                AnswerLimit.bytesOf(List.of()),
-                cluster().current());
+    @Override
+    public long messagesFrom(URI endpoint) {
+        var connection = line(endpoint).connection;
+        return connection == null ? 0 : connection.messagesReceived();
     }
 
     @Override

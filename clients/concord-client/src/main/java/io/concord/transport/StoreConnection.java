@@ -7,6 +7,8 @@ import io.concord.core.operation.Outcome;
 import io.concord.core.operation.Reply;
 import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.spi.EmbeddedLink;
+import io.concord.transport.runtime.Timeouts;
+import io.concord.transport.runtime.Timer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +96,11 @@ public interface StoreConnection extends AutoCloseable {
     /** Returns the time after which an operation fails. */
     default Duration timeout() {
         return Duration.ofSeconds(5);
+    }
+
+    /** Runs a task when an operation that begins now would fail, see {@link Timeouts}. The result cancels it. */
+    default Runnable afterTimeout(Timer timer, Runnable task) {
+        return timer.after(timeout().toNanos(), task);
     }
 
     /** Runs a step, and only then sends its operations, in as few batches as possible. The step must not wait for them. */

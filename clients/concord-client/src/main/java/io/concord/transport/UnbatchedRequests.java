@@ -29,6 +29,7 @@ final class UnbatchedRequests {
     private final Exchange exchange;
     private final TransportEnvironment environment;
     private volatile @Nullable Detour detour;
+    private volatile boolean isFailing;
 
     private record Detour(Endpoint endpoint, long sinceNanos) {}
 
@@ -55,6 +56,11 @@ final class UnbatchedRequests {
                 environment.timer().after(patienceNanos, () -> outcome.completeExceptionally(new TimeoutException()));
         return outcome.whenComplete((answered, failure) -> {
             cancel.run();
+            // These requests are retried most often, so they are the first to find the cluster again.
+            if (failure == null && isFailing) {
+                dispatcher.servesAgain(endpoint);
+            }
+            isFailing = failure != null;
             if (failure != null && endpoint == endpoint()) {
                 dispatcher
                         .failover()

@@ -49,13 +49,17 @@ final class LocalInstance implements ResultPolicy {
 
     /** The manager learns the mode only after it has opened the cache, so its evictions go through the log. */
     LocalInstance(String address, ResultMode mode, MutableConfiguration<Object, Object> configuration) {
-        this(address, mode, configuration, cache -> {});
+        this(connect(address), mode, configuration, cache -> {});
     }
 
     /** Returns an instance whose evictions are notices. */
     static LocalInstance direct(String address) {
+        return direct(connect(address));
+    }
+
+    static LocalInstance direct(StoreConnection connection) {
         return new LocalInstance(
-                address,
+                connection,
                 new ResultMode(Values.LOCAL, OnUnavailable.MISS),
                 new MutableConfiguration<>(),
                 cache -> cache.resultModeByDefault(Optional.of(Values.LOCAL), Optional.empty()));
@@ -63,16 +67,12 @@ final class LocalInstance implements ResultPolicy {
 
     @SuppressWarnings("unchecked")
     private LocalInstance(
-            String address,
+            StoreConnection real,
             ResultMode mode,
             MutableConfiguration<Object, Object> configuration,
             Consumer<ConcordCache<?, ?>> configurer) {
         this.mode = mode;
         var loader = getClass().getClassLoader();
-        var properties = new Properties();
-        properties.setProperty("concord.client.timeout-millis", String.valueOf(PATIENCE.toMillis()));
-        var real =
-                HttpStoreConnection.open(ClientSettings.read(URI.create(address), properties, loader), Exceptions::of);
         var connection = (StoreConnection) Proxy.newProxyInstance(
                 loader, new Class<?>[] {StoreConnection.class}, (proxy, method, arguments) -> {
                     if (method.getReturnType() != CompletionStage.class) {
@@ -89,6 +89,13 @@ final class LocalInstance implements ResultPolicy {
         cache = manager.createCache("prices", configuration).unwrap(ConcordCache.class);
         cache.useForResults(Eviction.UNSET, false);
         results = cache.results(this);
+    }
+
+    private static StoreConnection connect(String address) {
+        var loader = LocalInstance.class.getClassLoader();
+        var properties = new Properties();
+        properties.setProperty("concord.client.timeout-millis", String.valueOf(PATIENCE.toMillis()));
+        return HttpStoreConnection.open(ClientSettings.read(URI.create(address), properties, loader), Exceptions::of);
     }
 
     /** Returns a further cache. */

@@ -38,6 +38,7 @@ final class Announced implements Relay.Announcement {
     /** Completes as {@link PendingNotice#confirmed} does, for the last notice. */
     private CompletableFuture<Long> last = CompletableFuture.completedFuture(Outbox.REFUSED);
 
+    private CompletableFuture<Long> arrived = last;
     private long sentNanos;
     private boolean hasEnded;
 
@@ -64,6 +65,7 @@ final class Announced implements Relay.Announcement {
                 return last;
             }
             last = pending.confirmed;
+            arrived = pending.arrived();
             sentNanos = nowNanos;
         }
         outbox.admit(pending);
@@ -94,7 +96,7 @@ final class Announced implements Relay.Announcement {
 
     @Override
     public synchronized CompletionStage<?> arrived() {
-        return last;
+        return arrived;
     }
 
     /**

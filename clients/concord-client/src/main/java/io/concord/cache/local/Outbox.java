@@ -10,6 +10,7 @@ import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.jcache.api.RefusedException;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.spi.Failures;
+import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.Timer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,6 +48,9 @@ final class Outbox {
 
     /** Beyond its timeout, a notice may wait for a lease from one leader, and for a lease from the next. */
     private static final long EXTENSION_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(3 * Subscribe.LEASE_MILLIS);
+
+    /** Another instance can have renewed its lease half a second after this one. */
+    private static final long OTHER_LEASES_NANOS = TimeUnit.MILLISECONDS.toNanos(Subscribe.LEASE_MILLIS + 500);
 
     /** A notice that keeps failing, for example at the rate limit, gets no extension. */
     private static final int FAILED_ATTEMPTS_MAX = 3;
@@ -100,8 +104,11 @@ final class Outbox {
     /** Starts the timeout of a notice that is sent later. */
     void admit(PendingNotice pending) {
         open.add(pending);
-        var timeout =
-                timer.after(subscriber.connection.timeout().toNanos(), () -> expire(pending, EXTENSION_NANOS_MAX));
+        expireAfterTimeout(pending, EXTENSION_NANOS_MAX);
+    }
+
+    private void expireAfterTimeout(PendingNotice pending, long extensionNanos) {
+        var timeout = subscriber.connection.afterTimeout(timer, () -> expire(pending, extensionNanos));
         pending.confirmed.whenComplete((term, failure) -> {
             timeout.run();
             open.remove(pending);
@@ -111,12 +118,34 @@ final class Outbox {
     /** While the cluster renews leases, the other instances answer from memory. A writer that gave up would let them return stale values. */
     private void expire(PendingNotice pending, long extensionNanos) {
         if (extensionNanos <= 0
-                || !subscriber.isServed()
+                || !mayOthersHaveLeases()
                 || (pending.failedAttempts.get() >= FAILED_ATTEMPTS_MAX && pending.term == subscriber.term())) {
             pending.timeOut(subscriber.connection.timeout());
         } else if (!pending.confirmed.isDone()) {
-            timer.after(RETRY_NANOS, () -> expire(pending, extensionNanos - RETRY_NANOS));
+            expireLater(pending, extensionNanos - RETRY_NANOS);
         }
+    }
+
+    /** After a pause of this process, the lack of renewals says nothing about the cluster. */
+    private void expireLater(PendingNotice pending, long extensionNanos) {
+        var connection = subscriber.connection;
+        long due = connection.nanoTime() + RETRY_NANOS;
+        timer.after(RETRY_NANOS, () -> {
+            if (Timeouts.isPause(connection.nanoTime() - due)) {
+                expireAfterTimeout(pending, 0);
+            } else {
+                expire(pending, extensionNanos);
+            }
+        });
+    }
+
+    /** An application with a short timeout prefers a short wait. */
+    private boolean mayOthersHaveLeases() {
+        return subscriber.isServed()
+                || subscriber.unservedNanos()
+                        < Math.min(
+                                OTHER_LEASES_NANOS,
+                                subscriber.connection.timeout().toNanos() / 2);
     }
 
     void send(PendingNotice pending) {
@@ -137,7 +166,7 @@ final class Outbox {
                     : proofs.stream().mapToLong(one -> one.join().term()).min().orElse(0);
             if (!subscriber.state().hasNotices
                     || (failure != null && Failures.cause(failure) instanceof RefusedException)) {
-                pending.confirmed.complete(REFUSED);
+                pending.refuse(failure);
             } else if (term == 0) {
                 retry(pending, failure);
             } else {
@@ -259,8 +288,10 @@ final class Outbox {
     private void ended(Request request, @Nullable Outcome outcome, @Nullable Throwable failure) {
         boolean isConfirmed = outcome instanceof BatchOutcome.PollResponse response
                 && response.position().term() == request.term();
-        boolean isRefused =
-                outcome instanceof BatchOutcome.Failed failed && failed.effect() == ErrorCode.Effect.REFUSED;
+        var refusal = outcome instanceof BatchOutcome.Failed failed && failed.effect() == ErrorCode.Effect.REFUSED
+                ? new RefusedException(
+                        failed.code(), "the eviction was refused: " + failed.code() + ": " + failed.detail())
+                : null;
         synchronized (this) {
             var lane = request.lane();
             lane.underWay.removeIf(other -> other == request);
@@ -276,8 +307,10 @@ final class Outbox {
         for (var pending : request.pendingNotices()) {
             pending.isUnderWay = outcome instanceof BatchOutcome.Failed failed && failed.isUnconfirmed();
             pending.failedAttempts.addAndGet(pending.isUnderWay ? 0 : 1);
-            if (isConfirmed || isRefused) {
-                pending.confirmed.complete(isConfirmed ? request.term() : REFUSED);
+            if (isConfirmed) {
+                pending.confirmed.complete(request.term());
+            } else if (refusal != null) {
+                pending.refuse(refusal);
             } else {
                 retry(pending, failure);
             }

@@ -2,6 +2,7 @@ package io.concord.cache.local;
 
 import io.concord.core.operation.Notice;
 import io.concord.jcache.api.IndeterminateException;
+import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.UnavailableException;
 import java.time.Duration;
 import java.util.Collection;
@@ -30,10 +31,25 @@ final class PendingNotice {
 
     volatile @Nullable Throwable failure;
 
+    private volatile @Nullable Throwable temporaryRefusal;
+
     PendingNotice(Notice notice, Collection<LocalCache> caches, boolean awaits) {
         this.awaits = awaits;
         this.notice = notice;
         this.caches = caches;
+    }
+
+    void refuse(@Nullable Throwable reason) {
+        temporaryRefusal = reason != null && Outage.isTemporary(reason) ? reason : null;
+        confirmed.complete(Outbox.REFUSED);
+    }
+
+    /** Ends as {@link #confirmed} does, but fails if the cluster refuses the token, because the Raft log then takes no eviction either. */
+    CompletableFuture<Long> arrived() {
+        return confirmed.thenCompose(ended -> {
+            var refusal = temporaryRefusal;
+            return refusal == null ? confirmed : CompletableFuture.failedFuture(refusal);
+        });
     }
 
     void timeOut(Duration timeout) {

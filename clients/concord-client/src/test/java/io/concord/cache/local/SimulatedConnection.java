@@ -6,6 +6,7 @@ import io.concord.core.model.Namespace;
 import io.concord.core.operation.DataOperation;
 import io.concord.core.operation.DataOutcome;
 import io.concord.core.operation.Outcome;
+import io.concord.core.operation.Position;
 import io.concord.core.operation.Refusal;
 import io.concord.core.operation.Reply;
 import io.concord.core.operation.Subscribe;
@@ -18,6 +19,7 @@ import io.concord.jcache.api.RefusedException;
 import io.concord.transport.StampLine;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
+import io.concord.transport.runtime.Timeouts;
 import io.concord.transport.runtime.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The transport and the clock of one instance. The clock is up to 0.9 % slow. */
 final class SimulatedConnection implements StoreConnection, Timer {
@@ -50,6 +53,9 @@ final class SimulatedConnection implements StoreConnection, Timer {
     /** Delays the next answer to a waiting request. */
     long nextPushMillis;
 
+    /** Fails each request. */
+    @Nullable RefusedException refusal;
+
     private final StampLine line = new StampLine();
     private final World world;
     private final SimulatedMembers members;
@@ -60,6 +66,7 @@ final class SimulatedConnection implements StoreConnection, Timer {
     private long pausedUntil;
     private long frozenMillis;
     private long stamp;
+    private final Map<Duration, Timeouts> timeouts = new HashMap<>();
 
     /** Lets the stamps rise when those of the cluster begin again. */
     private long generationShift;
@@ -242,6 +249,9 @@ final class SimulatedConnection implements StoreConnection, Timer {
     }
 
     private CompletableFuture<Outcome> send(long attemptMillis, long attempts, Consumer<Consumer<Outcome>> member) {
+        if (refusal != null) {
+            return CompletableFuture.failedFuture(refusal);
+        }
         var result = new CompletableFuture<Outcome>();
         Consumer<Outcome> answer = outcome -> {
             long newest = members.stamp();
@@ -292,6 +302,20 @@ final class SimulatedConnection implements StoreConnection, Timer {
     @Override
     public Duration timeout() {
         return timeout;
+    }
+
+    @Override
+    public Runnable afterTimeout(Timer timer, Runnable task) {
+        return timeouts.computeIfAbsent(timeout, first -> new Timeouts(timeout, this::nanoTime, this::attemptAfresh))
+                .start(timer, task);
+    }
+
+    private CompletionStage<Boolean> attemptAfresh(long nanos) {
+        var renewal = new BatchOperation.Listen(
+                Subscribe.JOIN, "reader", new Position(Long.MAX_VALUE, 0, 0), List.of(), true, 0);
+        return members.formatLevel < FormatLevel.FIFTH
+                ? CompletableFuture.completedFuture(false)
+                : ask(renewal, nanos / nanosPerMilli / 5, 5).handle((outcome, failure) -> failure == null);
     }
 
     @Override

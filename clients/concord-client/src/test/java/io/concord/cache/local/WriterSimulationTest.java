@@ -1,0 +1,93 @@
+package io.concord.cache.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.concord.cache.local.SimulatedApplication.Change;
+import io.concord.cache.local.SimulatedApplication.Instance;
+import io.concord.cache.local.SimulatedApplication.Row;
+import io.concord.core.format.FormatLevel;
+import io.concord.core.model.Namespace;
+import io.concord.core.protocol.ErrorCode;
+import io.concord.jcache.api.RefusedException;
+import io.concord.jcache.api.Values;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A writer gives up a change only if the cluster is really out of its reach. */
+class WriterSimulationTest {
+    private final World world = new World(1, Bug.NONE);
+    private final SimulatedApplication application = new SimulatedApplication(world, FormatLevel.SIXTH);
+    private final Row tea = application.rows.get(0);
+    private final Instance reader = calling();
+    private final Instance writer = calling();
+
+    @AfterEach
+    void no_call_has_returned_a_stale_value() {
+        assertThat(application.oldValues).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {4_950, 6_000, 60_000})
+    void an_eviction_outlasts_a_pause_of_its_writer(long pauseMillis) {
+        var evicted = writer.change(tea, Change.EVICT);
+
+        writer.connection.pause(pauseMillis);
+        world.run(pauseMillis + 1_000);
+
+        assertThat(evicted).isCompleted();
+    }
+
+    @Test
+    void an_eviction_outlasts_an_election_that_ends_just_before_its_timeout() {
+        reader.connection.cutOffUntil = world.now + 4_750;
+        writer.connection.cutOffUntil = world.now + 4_750;
+        world.after(4_750, application.members::restartLeader);
+
+        var evicted = writer.change(tea, Change.EVICT);
+        world.run(8_000);
+
+        assertThat(evicted).isCompleted();
+    }
+
+    @Test
+    void an_outage_costs_an_eviction_one_timeout() {
+        writer.connection.close();
+
+        var evicted = writer.change(tea, Change.EVICT);
+        world.run(5_100);
+
+        assertThat(evicted).isCompletedExceptionally();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNAUTHORIZED, true", "TOKEN_REVOKED, true", "FORBIDDEN, false"})
+    void a_refused_announcement_fails_only_if_the_token_is_the_reason(ErrorCode code, boolean fails) {
+        writer.connection.refusal = new RefusedException(code.code(), "the request was refused");
+
+        var announced = announce().toCompletableFuture();
+        world.run(3_000);
+
+        assertThat(announced).isDone();
+        assertThat(announced.isCompletedExceptionally()).isEqualTo(fails);
+    }
+
+    private CompletionStage<?> announce() {
+        var caches = new LocalCaches(writer.connection, writer.connection);
+        var keys = new NoticeKeys();
+        keys.add(caches.open(new Namespace(tea.cache()), 1), List.of());
+        return caches.notifier.beginShared(keys).arrived();
+    }
+
+    private Instance calling() {
+        var instance = application.new Instance(Values.LOCAL, EnumSet.allOf(SubscriberSafeguard.class));
+        world.every(100, () -> instance.call(tea));
+        world.run(330);
+        return instance;
+    }
+}
