@@ -66,8 +66,8 @@ final class CatchUp {
         if (isFirst) {
             next();
         } else {
-            var timeout = timer.after(
-                    subscriber.connection.timeout().toNanos(),
+            var timeout = subscriber.connection.afterTimeout(
+                    timer,
                     () -> proof.completeExceptionally(Objects.requireNonNullElseGet(
                             lastFailure,
                             () -> new UnavailableException("the cluster has not answered in time", null))));
