@@ -50,7 +50,10 @@ final class ClusterIdentity {
     void forget() {
         var known = current;
         if (end(known)) {
-            change(known.clusterId(), "cluster " + known.clusterId() + " has returned to an earlier state, probably from a copy of its disk");
+            change(
+                    known.clusterId(),
+                    "cluster " + known.clusterId()
+                            + " has returned to an earlier state, probably from a copy of its disk");
         }
     }
 

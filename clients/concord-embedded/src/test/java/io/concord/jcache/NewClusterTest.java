@@ -193,7 +193,8 @@ class NewClusterTest {
     }
 
     @Test
-    void a_server_that_repeats_its_term_from_a_copy_counts_as_new(@TempDir Path disk, @TempDir Path copy) throws IOException {
+    void a_server_that_repeats_its_term_from_a_copy_counts_as_new(@TempDir Path disk, @TempDir Path copy)
+            throws IOException {
         int port = URI.create(store.endpoint()).getPort();
         store.close();
         EmbeddedConcord.builder().port(port).directory(disk).start().close();
@@ -210,7 +211,8 @@ class NewClusterTest {
         store.close();
         startFrom(copy, port);
 
-        await().atMost(PATIENCE).until(() -> results.get("tea", () -> "new").equals("new") && results.get("tea") != null);
+        await().atMost(PATIENCE)
+                .until(() -> results.get("tea", () -> "new").equals("new") && results.get("tea") != null);
         cache().remove("tea");
         assertThat(results.get("tea")).isNull();
     }

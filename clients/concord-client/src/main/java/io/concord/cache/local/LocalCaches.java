@@ -1,6 +1,5 @@
 package io.concord.cache.local;
 
-import io.concord.jcache.api.OnUnavailable;
 import io.concord.cache.operation.Stamps;
 import io.concord.cache.store.OwnWrites;
 import io.concord.core.model.Namespace;
@@ -8,6 +7,7 @@ import io.concord.core.model.Tag;
 import io.concord.core.operation.Position;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.protocol.batch.BatchOperation;
+import io.concord.jcache.api.OnUnavailable;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.runtime.Timer;
 import java.util.EnumSet;
@@ -115,7 +115,10 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     void deliverFrom(OwnWrites writer, LocalCache cache) {
         writers.computeIfAbsent(cache, first -> new CopyOnWriteArrayList<>()).add(writer);
         var sharing = EnumSet.of(OnUnavailable.MISS, OnUnavailable.STALE, OnUnavailable.FAIL);
-        if (writer.policy().mode().filter(mode -> !sharing.contains(mode.onUnavailable())).isPresent()) {
+        if (writer.policy()
+                .mode()
+                .filter(mode -> !sharing.contains(mode.onUnavailable()))
+                .isPresent()) {
             cache.cursor.announcesEachCommit = true;
         }
     }

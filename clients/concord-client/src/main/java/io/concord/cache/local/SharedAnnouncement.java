@@ -3,10 +3,7 @@ package io.concord.cache.local;
 import io.concord.cache.store.Relay;
 import io.concord.transport.runtime.Timer;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +58,8 @@ final class SharedAnnouncement {
         private final Use use;
 
         private Commit(Use use) {
- this.use = use;
-}
+            this.use = use;
+        }
 
         @Override
         public CompletionStage<?> arrived() {
@@ -83,11 +80,11 @@ final class SharedAnnouncement {
 
     /** Notes a commit. Returns null if it needs an announcement of its own. */
     @Nullable Commit useIfBusy(List<LocalCache> caches) {
- for (var cache : caches) {
- if (cache.cursor.announcesEachCommit) {
- return null;
-}
-}
+        for (var cache : caches) {
+            if (cache.cursor.announcesEachCommit) {
+                return null;
+            }
+        }
         long now = subscriber.connection.nanoTime();
         long term = subscriber.leasedTerm(caches);
         var next = new NoticeKeys();

@@ -94,7 +94,8 @@ final class SubscriberState {
             @Nullable SubscriberLease lease,
             List<LocalCache> caches,
             long atNanos,
-            long appliedChanges, Position known) {}
+            long appliedChanges,
+            Position known) {}
 
     SubscriberState(
             String client, boolean hasNotices, PollReader reader, Set<SubscriberSafeguard> safeguards, long nowNanos) {
@@ -263,7 +264,10 @@ final class SubscriberState {
             return List.of();
         }
         reportedTerm = lease.term;
-        return changed.stream().filter(cache -> cache.lease != null).limit(Subscribe.NAMESPACES_MAX).toList();
+        return changed.stream()
+                .filter(cache -> cache.lease != null)
+                .limit(Subscribe.NAMESPACES_MAX)
+                .toList();
     }
 
     private static List<Namespace> namespaces(List<LocalCache> caches) {

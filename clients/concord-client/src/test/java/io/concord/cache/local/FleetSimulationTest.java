@@ -81,7 +81,8 @@ class FleetSimulationTest {
 
     @ParameterizedTest
     @CsvSource({"false, 3000, 13", "true, 56000, 1"})
-    void hits_return_after_a_death_in_a_commit_and_a_late_commit_is_evicted(boolean isBusy, long staleMillis, long loads) {
+    void hits_return_after_a_death_in_a_commit_and_a_late_commit_is_evicted(
+            boolean isBusy, long staleMillis, long loads) {
         var writer = isBusy ? busyWriter() : calling(page);
         calling(rice);
         writer.begin(rice, false);

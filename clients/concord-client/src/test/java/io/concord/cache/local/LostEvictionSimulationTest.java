@@ -185,7 +185,8 @@ class LostEvictionSimulationTest {
         world.run(14_000);
 
         for (var change : EnumSet.of(Change.EVICT, Change.EVICT_TAG)) {
-            var evicted = Stream.of(tea, page).map(row -> writer.change(row, change)).toList();
+            var evicted =
+                    Stream.of(tea, page).map(row -> writer.change(row, change)).toList();
             world.run(1_000);
             assertThat(evicted).allSatisfy(one -> assertThat(one).isCompleted());
         }

@@ -32,7 +32,8 @@ final class SimulatedLeader {
         this.world = world;
         this.members = members;
         this.view = view;
-        this.board = new NoticeBoard(new NoticeBoard.Start(term, world.now), view, members.absencesOfFollower(), world.now);
+        this.board =
+                new NoticeBoard(new NoticeBoard.Start(term, world.now), view, members.absencesOfFollower(), world.now);
     }
 
     void advance(Subscriptions next) {
@@ -66,8 +67,8 @@ final class SimulatedLeader {
     }
 
     Command.Dismiss withReadersMarked(Command.Dismiss dismiss) {
- return board.withReadersMarked(dismiss);
-}
+        return board.withReadersMarked(dismiss);
+    }
 
     void serve(ToLeader request, Consumer<Outcome> answer) {
         var listen = request.listen();

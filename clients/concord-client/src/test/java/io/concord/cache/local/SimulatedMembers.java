@@ -1,6 +1,5 @@
 package io.concord.cache.local;
 
-import io.concord.core.relay.Absences;
 import io.concord.core.command.Command;
 import io.concord.core.command.LeasePermissions;
 import io.concord.core.command.Origin;
@@ -20,6 +19,7 @@ import io.concord.core.operation.Subscribe;
 import io.concord.core.operation.Transaction;
 import io.concord.core.protocol.batch.BatchOperation.Changes;
 import io.concord.core.protocol.batch.BatchOutcome.Changed;
+import io.concord.core.relay.Absences;
 import io.concord.core.state.Dismissals;
 import io.concord.core.state.Dismissals.Heard;
 import io.concord.core.state.Keyspace;
@@ -88,8 +88,8 @@ final class SimulatedMembers {
         elect();
         world.every(Dismissals.INTERVAL_MILLIS, () -> {
             if (isLeaderless) {
- return;
-}
+                return;
+            }
             leaders.forEach(SimulatedLeader::pulse);
             dismissals
                     .next(leader.view, id -> present().withNotices(id, leader.heard(id)), world.now, 0)
@@ -158,7 +158,7 @@ final class SimulatedMembers {
             log.forEach(entry -> entry.accept(keyspace));
             leader.view = keyspace.view();
             follower.heard.clear();
- followed.clear();
+            followed.clear();
             restartLeader();
         };
     }
@@ -308,8 +308,8 @@ final class SimulatedMembers {
         var reply = keyspace.apply(world.now, command).reply();
         leader.view = keyspace.view();
         if (command instanceof Command.Dismiss dismiss) {
- followed.add(absences -> absences.dismissed(dismiss));
-}
+            followed.add(absences -> absences.dismissed(dismiss));
+        }
         var view = leader.view.subscriptions();
         followed.add(absences -> absences.follow(view, millis));
         var following = world.has(Bug.DEPOSED_LEADER_SEES_FAREWELL) ? leaders : List.of(present());

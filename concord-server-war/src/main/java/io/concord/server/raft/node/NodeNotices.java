@@ -1,8 +1,6 @@
 package io.concord.server.raft.node;
 
 import io.concord.core.command.Command;
-import io.concord.core.relay.Absences;
-import java.time.Clock;
 import io.concord.core.format.FormatLevel;
 import io.concord.core.model.Author;
 import io.concord.core.protocol.ErrorCode;
@@ -10,6 +8,7 @@ import io.concord.core.protocol.batch.BatchOperation.Listen;
 import io.concord.core.protocol.batch.BatchOperation.Notify;
 import io.concord.core.protocol.batch.BatchOperation.ToLeader;
 import io.concord.core.protocol.batch.BatchOutcome;
+import io.concord.core.relay.Absences;
 import io.concord.core.relay.HeldRequest;
 import io.concord.core.relay.NoticeBoard;
 import io.concord.core.state.Dismissals;
@@ -24,6 +23,7 @@ import io.concord.server.service.ReplicatedLog;
 import io.concord.server.service.RequestFailure;
 import io.concord.server.service.UnavailableException;
 import io.concord.server.service.Waits;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class NodeNotices implements NoticeForwarder {
     private @Nullable CompletableFuture<KeyspaceView> nextBarrier;
 
     NodeNotices(RaftMember member, ReplicatedLog log, Clock clock, Executor answers) {
- this.clock = clock;
+        this.clock = clock;
         this.member = member;
         this.log = log;
         this.exchange = new RelayExchange(member.peers(), answers);
@@ -94,7 +94,8 @@ final class NodeNotices implements NoticeForwarder {
                 absences.follow(view.subscriptions(), nowMillis());
             }
         } else if (before == null || before.term() != status.term()) {
-            board = new NoticeBoard(new NoticeBoard.Start(status.term(), clock.millis()), view.subscriptions(), absences, nowMillis());
+            board = new NoticeBoard(
+                    new NoticeBoard.Start(status.term(), clock.millis()), view.subscriptions(), absences, nowMillis());
         } else {
             before.advance(view.subscriptions(), nowMillis());
             resume(before, answers);

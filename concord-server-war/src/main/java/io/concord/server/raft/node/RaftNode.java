@@ -166,10 +166,10 @@ public final class RaftNode implements AutoCloseable {
                 member, log, cluster, new ReportsHost(member, log, subscribers, clock, threads.answers()));
         store.onCommit(caches::committed);
         var removals = caches.use().removals();
-store.onCommand((command, applied) -> {
-removals.applied(command, applied);
-notices.applied(command);
-});
+        store.onCommand((command, applied) -> {
+            removals.applied(command, applied);
+            notices.applied(command);
+        });
         member.onLeadershipChange(this::leadershipChanged);
     }
 

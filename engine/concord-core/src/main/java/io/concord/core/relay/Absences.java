@@ -1,15 +1,15 @@
 package io.concord.core.relay;
 
 import io.concord.core.command.Command;
-import java.util.Set;
-import java.util.HashSet;
 import io.concord.core.model.Namespace;
 import io.concord.core.operation.Notice;
 import io.concord.core.operation.Subscribe;
 import io.concord.core.state.Subscriptions;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,9 @@ public final class Absences {
 
     /** Takes a command of the log, before the view that contains it. See {@link NoticeBoard#withReadersMarked}. */
     public synchronized void dismissed(Command.Dismiss dismiss) {
-        dismiss.removed().stream().filter(Set.copyOf(dismiss.suspended())::contains).forEach(readers::add);
+        dismiss.removed().stream()
+                .filter(Set.copyOf(dismiss.suspended())::contains)
+                .forEach(readers::add);
     }
 
     /** Takes the next view of a member that does not lead. */

@@ -41,7 +41,7 @@ final class Journal {
 
     /** @param caches those that can have had notices of earlier leaders */
     Journal(Iterable<Namespace> caches, long firstNumber) {
- this.number = firstNumber + EARLIER;
+        this.number = firstNumber + EARLIER;
         caches.forEach(cache -> forgotten.put(cache, EARLIER));
     }
 

@@ -100,8 +100,8 @@ public final class NoticeBoard {
             servedMillis = nowMillis;
         }
         if (readers.all().isEmpty()) {
- silence.excuse(nowMillis);
-}
+            silence.excuse(nowMillis);
+        }
         readers.expire(nowMillis);
         returned.values().removeIf(posted -> posted.awaited() == null);
         journal.retain(led::isOpen);
@@ -109,7 +109,10 @@ public final class NoticeBoard {
             relay(null, recovery.giveUp(nowMillis), nowMillis);
             endRecoveryIfOver();
         }
-        relay(null, announcements.due(writer -> recovery != null && recovery.awaits(writer), absences::has, nowMillis), nowMillis);
+        relay(
+                null,
+                announcements.due(writer -> recovery != null && recovery.awaits(writer), absences::has, nowMillis),
+                nowMillis);
         relay(null, changed.due(nowMillis), nowMillis);
         changed.retain(led, readers.all().size());
     }

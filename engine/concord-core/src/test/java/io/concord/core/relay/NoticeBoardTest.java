@@ -151,7 +151,8 @@ class NoticeBoardTest {
         writer.post(new Notice(5, OF_TEA, List.of()));
         reader.read();
 
-        assertThat(secondsWithNotices()).containsExactly(3L, 5L, 10L, 14L, 19L, 23L, 28L, 32L, 37L, 41L, 46L, 50L, 55L, 59L, 61L);
+        assertThat(secondsWithNotices())
+                .containsExactly(3L, 5L, 10L, 14L, 19L, 23L, 28L, 32L, 37L, 41L, 46L, 50L, 55L, 59L, 61L);
     }
 
     @Test
