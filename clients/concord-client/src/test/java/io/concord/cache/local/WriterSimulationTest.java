@@ -43,11 +43,14 @@ class WriterSimulationTest {
         assertThat(evicted).isCompleted();
     }
 
-    @Test
-    void an_eviction_outlasts_an_election_that_ends_just_before_its_timeout() {
-        reader.connection.cutOffUntil = world.now + 4_750;
-        writer.connection.cutOffUntil = world.now + 4_750;
-        world.after(4_750, application.members::restartLeader);
+    @ParameterizedTest
+    @ValueSource(longs = {0, 100, 200, 300, 400})
+    void an_eviction_outlasts_an_election_that_ends_just_before_its_timeout(long phaseMillis) {
+        world.run(phaseMillis);
+        reader.connection.cutOffUntil = world.now + 5_250;
+        writer.connection.cutOffUntil = world.now + 5_250;
+        world.after(5_250, application.members::restartLeader);
+        world.run(500);
 
         var evicted = writer.change(tea, Change.EVICT);
         world.run(8_000);
