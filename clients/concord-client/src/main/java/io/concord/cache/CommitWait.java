@@ -1,7 +1,6 @@
 package io.concord.cache;
 
 import io.concord.cache.store.Stages;
-import io.concord.core.operation.Subscribe;
 import io.concord.jcache.api.Outage;
 import java.util.Collection;
 import java.util.List;
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 record CommitWait(CompletionStage<?> arrived, @Nullable ResultState strictest) {
     static final CommitWait NONE = new CommitWait(Stages.DONE, null);
 
-    /** By then, the leader has taken a silent writer for dead, and has carried out its announcements. */
-    private static final long TAKEN_FOR_DEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(Subscribe.LEASE_MILLIS * 3 / 2);
+    /** By then, the leader has taken a silent writer for dead, and has carried out or repeated its announcements. */
+    private static final long TAKEN_FOR_DEAD_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Adds an announcement of these caches. */
     CommitWait and(CompletionStage<?> announcement, List<ResultState> caches) {

@@ -9,10 +9,12 @@ import io.concord.jcache.api.ResultPolicy;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;
 import io.concord.spi.Failures;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -62,6 +64,7 @@ public final class Availability {
     public static final class Connection {
         private final AtomicInteger lateLocal = new AtomicInteger();
         private final AtomicInteger lateShared = new AtomicInteger();
+        private final Map<Outage, PauseWatch> pauses = new ConcurrentHashMap<>();
         private volatile BooleanSupplier isAnswerCertain = () -> false;
         private volatile BooleanSupplier isUntroubled = () -> false;
         private volatile boolean isFirst = true;
@@ -127,10 +130,15 @@ public final class Availability {
 
     /** An instance with a valid lease has no outage: other instances have leases too, so its evictions must wait for them. */
     public boolean isInOutage() {
-        if (outage != null && outage.isPresent() && isLeased.getAsBoolean()) {
-            outage.ended();
+        if (outage == null || !outage.isPresent()) {
+            return false;
         }
-        return outage != null && outage.isPresent();
+        if (isLeased.getAsBoolean()) {
+            outage.ended();
+            return false;
+        }
+        var watch = connection.pauses.get(outage);
+        return watch == null || !watch.hasPaused(store());
     }
 
     /** A slow shared value says nothing about the lease. */
@@ -166,14 +174,19 @@ public final class Availability {
 
     /** Takes the end of a request. Returns whether it has met an outage, and records the beginning of that. */
     public boolean note(@Nullable Throwable failure) {
-        if (failure == null) {
+        if (failure == null || !Outage.isTemporary(failure)) {
             return false;
         }
-        return outage == null
-                        || isLeased.getAsBoolean()
-                        || Failures.cause(failure).getCause() instanceof NotSent
-                ? Outage.isTemporary(failure)
-                : outage.explains(name, failure);
+        if (outage != null
+                && !isLeased.getAsBoolean()
+                && !(Failures.cause(failure).getCause() instanceof NotSent)) {
+            outage.explains(name, failure);
+            // A developer's breakpoint must not slow down an application that has never had a cluster.
+            if (store != null && (store.hasLostLease() || connection.pauses.containsKey(outage))) {
+                connection.pauses.computeIfAbsent(outage, PauseWatch::new).restart(store);
+            }
+        }
+        return true;
     }
 
     /** Returns whether a read has met an outage, and its caller may continue without the cluster. */

@@ -114,10 +114,10 @@ public final class LocalCaches implements Stamps.LocalValues, AutoCloseable {
     /** Lets a recovery wait for the changes of a cache. */
     void deliverFrom(OwnWrites writer, LocalCache cache) {
         writers.computeIfAbsent(cache, first -> new CopyOnWriteArrayList<>()).add(writer);
-        var sharing = EnumSet.of(OnUnavailable.MISS, OnUnavailable.STALE, OnUnavailable.FAIL);
+
         if (writer.policy()
                 .mode()
-                .filter(mode -> !sharing.contains(mode.onUnavailable()))
+                .filter(mode -> mode.onUnavailable() == OnUnavailable.ROLLBACK)
                 .isPresent()) {
             cache.cursor.announcesEachCommit = true;
         }

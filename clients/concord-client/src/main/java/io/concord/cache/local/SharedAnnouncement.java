@@ -54,7 +54,7 @@ final class SharedAnnouncement {
     }
 
     /** One transaction that relies on the shared announcement. */
-    final class Commit implements Relay.Announcement {
+    static final class Commit implements Relay.Announcement {
         private final Use use;
 
         private Commit(Use use) {

@@ -14,7 +14,7 @@ import java.util.Objects;
 /** The last usable content of a truststore or a key store. Not thread-safe. */
 final class TlsFile<T> {
     interface Parser<T> {
-        /** @param isReplacement whether a store without certificates or keys must be refused */
+        /** Reads a store. Refuses a replacement that has neither certificates nor keys. */
         T parse(byte[] bytes, boolean isReplacement) throws IOException, GeneralSecurityException;
     }
 
