@@ -7,6 +7,7 @@ import io.concord.embedded.ConcordTest;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.Values;
 import io.concord.transport.StoreConnection;
+import io.concord.transport.runtime.Timer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -183,8 +184,11 @@ class DeathTest {
     private Shop start(AtomicBoolean isDead) {
         var client = new EmbeddedManager(store ->
                 (StoreConnection) new ProxyFactory(StoreConnection.class, (MethodInterceptor) call -> {
-                            if (isDead.get() && call.getMethod().getName().equals("timeout")) {
-                                return Duration.ofMillis(10);
+                            if (isDead.get()
+                                    && call.getMethod().getName().equals("afterTimeout")
+                                    && call.getArguments()[0] instanceof Timer timer
+                                    && call.getArguments()[1] instanceof Runnable expire) {
+                                return timer.after(Duration.ofMillis(10).toNanos(), expire);
                             }
                             return isDead.get() && call.getMethod().getReturnType() == CompletionStage.class
                                     ? CompletableFuture.failedFuture(new UnavailableException("dead", null))

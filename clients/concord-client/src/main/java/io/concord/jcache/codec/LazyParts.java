@@ -27,25 +27,13 @@ public final class LazyParts {
     /** Limits the views of views, and with them the search in a linked collection. */
     private static final int VIEWS_MAX = 32;
 
-    private static final ClassValue<Kind> KINDS = new ClassValue<>() {
+    private static final List<Kind> KINDS = List.of(Kind.values());
+
+    /** A class of the JDK that held a {@link Kind} would keep this class loader in memory. */
+    private static final ClassValue<Integer> ORDINALS = new ClassValue<>() {
         @Override
-        protected Kind computeValue(Class<?> type) {
-            var name = type.getName();
-            if (DeclaredTypes.isOfJdk(type)) {
-                return WRAPPER.matcher(name).matches() && Serializable.class.isAssignableFrom(type)
-                        ? Kind.WRAPPER
-                        : Kind.PLAIN;
-            }
-            if (HibernateValues.isSerializedProxy(type)) {
-                return Kind.SERIALIZED_PROXY;
-            }
-            if (HibernateValues.isProxyClass(type)) {
-                return Kind.PROXY;
-            }
-            if (loadTestOf(type) != null) {
-                return Kind.LOADABLE;
-            }
-            return isContainer(type) ? Kind.VIEW : Kind.PLAIN;
+        protected Integer computeValue(Class<?> type) {
+            return KINDS.indexOf(classify(type));
         }
     };
 
@@ -63,10 +51,32 @@ public final class LazyParts {
 
     private LazyParts() {}
 
+    private static Kind kindOf(Object object) {
+        return KINDS.get(ORDINALS.get(object.getClass()));
+    }
+
+    private static Kind classify(Class<?> type) {
+        var name = type.getName();
+        if (DeclaredTypes.isOfJdk(type)) {
+            return WRAPPER.matcher(name).matches() && Serializable.class.isAssignableFrom(type)
+                    ? Kind.WRAPPER
+                    : Kind.PLAIN;
+        }
+        if (HibernateValues.isSerializedProxy(type)) {
+            return Kind.SERIALIZED_PROXY;
+        }
+        if (HibernateValues.isProxyClass(type)) {
+            return Kind.PROXY;
+        }
+        if (loadTestOf(type) != null) {
+            return Kind.LOADABLE;
+        }
+        return isContainer(type) ? Kind.VIEW : Kind.PLAIN;
+    }
+
     /** Returns whether the object is a proxy or collection that is not loaded, or a view of such a collection. */
     public static boolean isNotLoaded(Object object) {
-        return KINDS.get(object.getClass()) != Kind.PLAIN
-                && isNotLoaded(object, Collections.newSetFromMap(new IdentityHashMap<>(2)));
+        return kindOf(object) != Kind.PLAIN && isNotLoaded(object, Collections.newSetFromMap(new IdentityHashMap<>(2)));
     }
 
     /** @throws CacheException if this part of a key {@link #isNotLoaded(Object)} */
@@ -101,7 +111,7 @@ public final class LazyParts {
     }
 
     private static boolean isNotLoaded(Object object, Set<Object> views) {
-        return switch (KINDS.get(object.getClass())) {
+        return switch (kindOf(object)) {
             case PLAIN -> false;
             case PROXY -> HibernateValues.targetOf(object) == null;
             case SERIALIZED_PROXY -> true;
@@ -171,7 +181,7 @@ public final class LazyParts {
 
         @Override
         protected @Nullable Object replaceObject(Object object) {
-            if (KINDS.get(object.getClass()) == Kind.WRAPPER) {
+            if (kindOf(object) == Kind.WRAPPER) {
                 return object;
             }
             parts.add(object);
