@@ -95,7 +95,8 @@ class ChangesAtCommitTest extends TransactionalShops {
 
         @CacheEvict(key = "#id")
         public Flux<Integer> evictAfterAll(int id, Mono<?> body) {
-            return body.thenMany(Flux.just(1, 2));
+            // Spring 6 cancels an evicting Flux at its first element, which rolls the transaction back.
+            return body.thenMany(Flux.empty());
         }
 
         @CacheEvict(key = "#id", beforeInvocation = true)
