@@ -8,7 +8,9 @@ import io.concord.core.protocol.batch.BatchOutcome;
 import io.concord.core.protocol.batch.BatchRequest;
 import io.concord.transport.runtime.TransportEnvironment;
 import io.concord.transport.token.TokenSource;
+import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 final class FreshAttempt {
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /** A question stays open for this many attempts. Otherwise a paused member would resume with a flood of connections. */
+    private static final int ATTEMPTS_PER_QUESTION = 5;
+
     /** A renewal without caches. A cluster below format level 5 refuses it. */
     private static final BatchOperation.Listen QUESTION =
             new BatchOperation.Listen(Subscribe.JOIN, "reader", new Position(Long.MAX_VALUE, 0, 0), List.of(), true, 0);
@@ -26,9 +31,16 @@ final class FreshAttempt {
     private final TokenSource tokens;
     private final TransportEnvironment environment;
     private final long nanos;
+    private final Map<URI, CompletableFuture<Answer>> lastQuestions;
     private final CompletableFuture<Optional<Endpoint>> serving = new CompletableFuture<>();
 
-    FreshAttempt(HttpExchange http, TokenSource tokens, TransportEnvironment environment, long nanos) {
+    FreshAttempt(
+            HttpExchange http,
+            TokenSource tokens,
+            TransportEnvironment environment,
+            long nanos,
+            Map<URI, CompletableFuture<Answer>> lastQuestions) {
+        this.lastQuestions = lastQuestions;
         this.http = http;
         this.tokens = tokens;
         this.environment = environment;
@@ -47,17 +59,23 @@ final class FreshAttempt {
         if (serving.isDone()) {
             return;
         }
+        var last = lastQuestions.get(endpoint.uri());
+        var question = last == null || last.isDone() ? send(endpoint, isFirst) : last;
+        lastQuestions.put(endpoint.uri(), question);
+        question.thenAccept(answer -> answered(endpoint, answer));
+    }
+
+    private CompletableFuture<Answer> send(Endpoint endpoint, boolean isFirst) {
         var post = new Exchange.Post(
                 BatchCodec.encode(new BatchRequest(List.of(QUESTION), true)),
-                nanos,
+                ATTEMPTS_PER_QUESTION * nanos,
                 AnswerLimit.bytesOf(List.of(PendingOperation.of(QUESTION))),
                 http.cluster().current());
-        CompletableFuture.supplyAsync(tokens::current, environment.callbacks())
+        return CompletableFuture.supplyAsync(tokens::current, environment.callbacks())
                 .thenCompose(token -> token)
                 .thenCompose(token -> isFirst
                         ? http.postOnNewConnection(endpoint.uri(), token, post)
-                        : http.post(endpoint.uri(), token, post))
-                .thenAccept(answer -> answered(endpoint, answer));
+                        : http.post(endpoint.uri(), token, post));
     }
 
     private void answered(Endpoint endpoint, Answer answer) {

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +59,7 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     private final Optional<StartCheck> startCheck;
     private final Dispatcher dispatcher;
     private final Timeouts timeouts;
+    private final Map<URI, CompletableFuture<Answer>> freshQuestions = new ConcurrentHashMap<>();
     private final Requests requests;
     private final UnbatchedRequests loans;
     private final LeaderSearch leaderSearch;
@@ -204,10 +206,12 @@ public final class HttpStoreConnection implements StoreConnection, Suspendable {
     }
 
     private CompletionStage<Boolean> attemptAfresh(List<Endpoint> endpoints, long nanos) {
-        return new FreshAttempt(http, tokens, environment, nanos).run(endpoints).thenApply(serving -> {
-            serving.ifPresent(dispatcher::servesAgain);
-            return serving.isPresent();
-        });
+        return new FreshAttempt(http, tokens, environment, nanos, freshQuestions)
+                .run(endpoints)
+                .thenApply(serving -> {
+                    serving.ifPresent(dispatcher::servesAgain);
+                    return serving.isPresent();
+                });
     }
 
     private void reconnect() {
