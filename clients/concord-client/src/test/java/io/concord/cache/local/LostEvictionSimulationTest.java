@@ -150,6 +150,20 @@ class LostEvictionSimulationTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {3_000, 4_000, 10_000})
+    void the_next_leader_knows_that_a_writer_has_returned(long pauseMillis) {
+        calling(tea);
+        var writer = instance();
+        writer.change(rice, Change.EVICT);
+        world.run(1_000);
+
+        writer.connection.pause(pauseMillis);
+        world.after(30_000, members::restartLeader);
+
+        assertThat(loadsWithin(70_000)).isZero();
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {0, 2_500, 5_000, 10_000, 40_000})
     void an_announced_commit_is_evicted_before_its_cut_off_writer_gives_up(long commitMillis) {
         calling(tea);

@@ -307,9 +307,7 @@ final class SimulatedMembers {
         log.add(copy -> copy.apply(millis, command));
         var reply = keyspace.apply(world.now, command).reply();
         leader.view = keyspace.view();
-        if (command instanceof Command.Dismiss dismiss) {
-            followed.add(absences -> absences.dismissed(dismiss));
-        }
+        followed.add(absences -> absences.applied(command));
         var view = leader.view.subscriptions();
         followed.add(absences -> absences.follow(view, millis));
         var following = world.has(Bug.DEPOSED_LEADER_SEES_FAREWELL) ? leaders : List.of(present());

@@ -192,9 +192,7 @@ final class NodeNotices implements NoticeForwarder {
 
     /** Runs on the consensus thread, for each command of the log. */
     void applied(Command command) {
-        if (command instanceof Command.Dismiss dismiss) {
-            absences.dismissed(dismiss);
-        }
+        absences.applied(command);
     }
 
     @Override

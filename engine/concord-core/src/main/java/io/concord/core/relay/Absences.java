@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,16 +27,36 @@ public final class Absences {
     private record Absence(List<Namespace> caches, long sinceMillis) {}
 
     private final Map<Writer, Absence> byClient = new HashMap<>();
-    /** The subscribers that have been removed since the last view, and have changed no cache. */
-    private final Set<Long> readers = new HashSet<>();
+    /** The subscribers that have ended since the last view, and have unsubscribed or changed no cache. */
+    private final Set<Long> harmless = new HashSet<>();
 
     private @Nullable Subscriptions last;
 
     /** Takes a command of the log, before the view that contains it. See {@link NoticeBoard#withReadersMarked}. */
-    public synchronized void dismissed(Command.Dismiss dismiss) {
+    public void applied(Command command) {
+        if (command instanceof Command.Dismiss dismiss) {
+            dismissed(dismiss);
+        } else if (command instanceof Command.Batch batch) {
+            batch.writes().forEach(this::applied);
+        } else if (command instanceof Command.Write write
+                && write.operation() instanceof Subscribe request
+                && request.leaves()) {
+            unsubscribed(request.subscriber(), new Writer(write.origin().author(), request.client()));
+        }
+    }
+
+    private synchronized void dismissed(Command.Dismiss dismiss) {
         dismiss.removed().stream()
                 .filter(Set.copyOf(dismiss.suspended())::contains)
-                .forEach(readers::add);
+                .forEach(harmless::add);
+    }
+
+    /** A client unsubscribes when it learns of its dismissal. Followers see no other sign of its return, unless it joins again. */
+    private synchronized void unsubscribed(long subscriber, Writer client) {
+        end(client);
+        if (last != null && last.find(subscriber).map(Writer::of).equals(Optional.of(client))) {
+            harmless.add(subscriber);
+        }
     }
 
     /** Takes the next view of a member that does not lead. */
@@ -51,11 +72,11 @@ public final class Absences {
             return;
         }
         for (var one : before.all()) {
-            if (one.relayed() && one.suspended() && view.find(one.id()).isEmpty() && !readers.contains(one.id())) {
+            if (one.relayed() && one.suspended() && view.find(one.id()).isEmpty() && !harmless.contains(one.id())) {
                 byClient.put(Writer.of(one), new Absence(one.namespaces(), nowMillis));
             }
         }
-        readers.clear();
+        harmless.clear();
         if (!byClient.isEmpty()) {
             view.all().forEach(one -> end(Writer.of(one)));
         }
