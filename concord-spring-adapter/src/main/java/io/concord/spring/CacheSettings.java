@@ -1,5 +1,8 @@
 package io.concord.spring;
 
+import io.concord.cache.internal.FrameworkSettings;
+import java.util.HashMap;
+import java.util.Map;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Eviction;
@@ -20,7 +23,7 @@ import org.springframework.util.unit.DataSize;
 /**
  * Settings of one Spring cache. Immutable: the {@code with…} methods return changed copies.
  *
- * @param timeToLive time to live of an entry after its last write, in whole milliseconds; empty if entries never expire
+ * @param timeToLive time to live of an entry after its last write, in whole milliseconds; if empty, the client's settings and the preset decide
  * @param keyPrefix prefix of every key, so that applications can share a cache: a key is stored as a list of the prefix and the
  *     key. If empty, keys are stored unchanged
  * @param allowNullValues whether null results of methods are cached like any other result
@@ -41,6 +44,7 @@ import org.springframework.util.unit.DataSize;
  * @param verify the share of the hits, from 0 to 1, for which the method runs as well, to find wrong values
  * @param followDatabase whether a change of a table evicts the results that were read from it. The values are local then
  * @param staleMaxAge see {@link #withStaleMaxAge}; if empty, {@code concord.client.stale-max-age} decides
+ * @param others the settings that have no component, by name; see {@link #with}
  */
 public record CacheSettings(
         Optional<Duration> timeToLive,
@@ -56,9 +60,11 @@ public record CacheSettings(
         boolean onUnavailableSet,
         double verify,
         boolean followDatabase,
-        Optional<Duration> staleMaxAge) {
+        Optional<Duration> staleMaxAge, Map<String, String> others) {
+    private static final String TIME_TO_IDLE = "time-to-idle";
+
     /**
-     * Entries never expire, keys have no prefix, null is cached, failures are thrown, writes are awaited, and there are no tags.
+     * Keys have no prefix, null is cached, writes are awaited, and there are no tags. The client's settings and the preset decide the rest.
      */
     public static final CacheSettings DEFAULTS =
             new CacheSettings(Optional.empty(), "", true, Fallback.FAIL, Fallback.FAIL, true, Set.of());
@@ -69,7 +75,9 @@ public record CacheSettings(
             throw new IllegalArgumentException("stale-max-age is " + staleMaxAge.get()
                     + "; it must be at least 1 ms, or not set for values of any age");
         }
-        tags = Set.copyOf(tags);
+        others = Map.copyOf(others);
+ others.forEach(FrameworkSettings::parse);
+ tags = Set.copyOf(tags);
         ConcordCaches.requireTags(tags);
         if (onIncompatibleValue == Fallback.STALE || onIncompatibleValue == Fallback.ROLLBACK) {
             throw new IllegalArgumentException("on-incompatible-value is "
@@ -79,6 +87,11 @@ public record CacheSettings(
             throw new IllegalArgumentException(
                     "verify is " + verify + "; it must be a share from 0 to 1, such as 0.01");
         }
+    }
+
+    /** Creates settings without {@code others}. */
+    public CacheSettings(Optional<Duration> timeToLive, String keyPrefix, boolean allowNullValues, Fallback onIncompatibleValue, Fallback onUnavailable, boolean awaitWrites, Set<String> tags, Eviction eviction, boolean readsRenew, Optional<Values> values, boolean onUnavailableSet, double verify, boolean followDatabase, Optional<Duration> staleMaxAge) {
+        this(timeToLive, keyPrefix, allowNullValues, onIncompatibleValue, onUnavailable, awaitWrites, tags, eviction, readsRenew, values, onUnavailableSet, verify, followDatabase, staleMaxAge, Map.of());
     }
 
     /** Creates settings that leave the maximum age of stale values to the client. */
@@ -214,7 +227,7 @@ public record CacheSettings(
         return expiring(duration, false);
     }
 
-    /** Lets entries expire after their last read or write. Replaces a time to live. A shared hit then costs as much as a write. */
+    /** Lets entries expire after their last read or write. Replaces the time to live of these settings; {@link #with} sets both. A shared hit then costs as much as a write. */
     public CacheSettings withTimeToIdle(Duration duration) {
         return expiring(duration, true);
     }
@@ -223,7 +236,76 @@ public record CacheSettings(
         return changed(copy -> {
             copy.timeToLive = Optional.of(duration);
             copy.readsRenew = idle;
+            copy.others.remove(TIME_TO_IDLE);
         });
+    }
+
+    /** Returns the time after the last use at which a value expires; empty if these settings have none. */
+    public Optional<Duration> timeToIdle() {
+        return readsRenew
+                ? timeToLive
+                : Optional.ofNullable(others.get(TIME_TO_IDLE)).map(text -> (Duration) FrameworkSettings.parse(TIME_TO_IDLE, text));
+    }
+
+    /**
+     * Sets a setting as a properties file has it, such as {@code with("time-to-live", "never")}. Each of the two times keeps the other
+     * one, so local values can have both. {@code docs/reference/cache-settings.md} lists the names.
+     *
+     * @throws IllegalArgumentException if the name or the value is invalid
+     */
+    public CacheSettings with(String name, String text) {
+        var value = FrameworkSettings.parse(name, text);
+        return switch (name) {
+            case "time-to-live" -> expiring(Optional.of((Duration) value), timeToIdle());
+            case TIME_TO_IDLE ->
+                expiring(timeToLive.filter(time -> !readsRenew), Optional.of((Duration) value).filter(time -> !time.equals(FrameworkSettings.NEVER)));
+            case "evictable" -> withEvictable((Boolean) value);
+            case "max-entries" -> withMaxEntries((Long) value);
+            case "max-size" -> withMaxSize(DataSize.ofBytes((Long) value));
+            case "values" -> withValues(Values.valueOf(value.toString().toUpperCase(Locale.ROOT)));
+            case "on-unavailable" -> withOnUnavailable(Fallback.valueOf(value.toString().toUpperCase(Locale.ROOT)));
+            case "stale-max-age" -> withStaleMaxAge((Duration) value);
+            case "near-cache", "share-values" -> throw new IllegalArgumentException(name + " must be known before a cache opens; set concord.client.caches.NAME." + name);
+            default -> changed(copy -> copy.others.put(name, text));
+        };
+    }
+
+    private CacheSettings expiring(Optional<Duration> live, Optional<Duration> idle) {
+        return changed(copy -> {
+            copy.timeToLive = live.or(() -> idle);
+            copy.readsRenew = live.isEmpty() && idle.isPresent();
+            copy.others.remove(TIME_TO_IDLE);
+            idle.filter(time -> live.isPresent()).ifPresent(time -> copy.others.put(TIME_TO_IDLE, time.toString()));
+        });
+    }
+
+    /** Returns these settings, with the values that a cache has taken from other sources. */
+    CacheSettings asAppliedBy(ConcordCache<?, ?> cache) {
+        var effective = cache.effectiveSettings();
+        var place = effective.get("values");
+        var settings = expiring(Optional.empty(), Optional.empty());
+        for (var entry : effective.entrySet()) {
+            var name = entry.getKey();
+            var text = entry.getValue().value();
+            boolean differsIfLocal = name.equals("on-unavailable") || name.equals("max-entries");
+            boolean isSet = !entry.getValue().origin().equals("default") || (differsIfLocal && place != null && place.value().equals("local"));
+            // A limit implies evictable, and a policy of the application has no times.
+            boolean isImplied = (name.equals("evictable") && text.equals("true") && eviction.evictable().isEmpty()) || text.equals("never") || text.startsWith("by ");
+            if (isSet && !isImplied && !name.matches("preset|near-cache|share-values")) {
+                settings = settings.with(name, text);
+            }
+        }
+        return settings;
+    }
+
+    /** Throws if these defaults give both times to shared values, so that the start fails, and not the first call. */
+    void checkAsDefaults(javax.cache.CacheManager manager) {
+        if (others.containsKey(TIME_TO_IDLE) && !followDatabase) {
+            var all = new HashMap<>(others);
+            timeToLive.ifPresent(time -> all.put("time-to-live", time.toString()));
+            values.ifPresent(place -> all.put("values", place.name()));
+            manager.unwrap(FrameworkSettings.class).accept(all);
+        }
     }
 
     /** Gives expiry, sizes, {@code values} and {@code onUnavailable} to a cache that other code has created. The cache's own expiry policy overrides the expiry. */
@@ -231,6 +313,9 @@ public record CacheSettings(
         cache.resultModeByDefault(values, outageChoice());
         staleMaxAge.ifPresent(cache::staleMaxAgeByDefault);
         expiry().ifPresent(policy -> cache.expireByDefault(policy.create()));
+        if (!others.isEmpty()) {
+            cache.unwrap(FrameworkSettings.class).accept(others);
+        }
         if (!eviction.equals(Eviction.UNSET)) {
             cache.useForResults(eviction, false);
         }
@@ -300,7 +385,7 @@ public record CacheSettings(
         return changed(copy -> copy.eviction = eviction.withEvictable(evictable));
     }
 
-    /** Limits the number of entries; 0 removes the limit. A limit makes the cache evictable, unless that is set to false. */
+    /** Limits the number of entries. With 0, shared values have no limit, and local values their default of 10,000. A limit makes the cache evictable, unless that is set to false. */
     public CacheSettings withMaxEntries(long entries) {
         return changed(copy -> copy.eviction = eviction.withMaxEntries(entries));
     }
@@ -313,7 +398,7 @@ public record CacheSettings(
     private static void requirePositive(Duration duration) {
         if (duration.toMillis() <= 0) {
             throw new IllegalArgumentException("time to live is " + duration
-                    + "; it must be at least 1 ms, or not set for entries that never expire");
+                    + "; it must be at least 1 ms, or never");
         }
     }
 
@@ -334,7 +419,7 @@ public record CacheSettings(
                 copy.onUnavailableSet,
                 copy.verify,
                 copy.followDatabase,
-                copy.staleMaxAge);
+                copy.staleMaxAge, copy.others);
     }
 
     /** The components while they are changed. */
@@ -353,5 +438,6 @@ public record CacheSettings(
         double verify = verify();
         boolean followDatabase = followDatabase();
         Optional<Duration> staleMaxAge = staleMaxAge();
+ final Map<String, String> others = new HashMap<>(others());
     }
 }

@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.Values;
 import io.micrometer.observation.ObservationRegistry;
@@ -174,7 +175,14 @@ public final class ConcordCacheManagerBuilder {
     }
 
     ClientManager open() {
-        return opening.apply(loader()).configured(this::settings, statistics);
+        var client = opening.apply(loader());
+        try {
+            defaults.checkAsDefaults(client.manager());
+        } catch (InvalidSettingsException e) {
+            client.close();
+            throw e;
+        }
+        return client.configured(this::settings, statistics);
     }
 
     private @Nullable ClassLoader loader() {

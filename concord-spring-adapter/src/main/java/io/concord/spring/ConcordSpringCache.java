@@ -1,5 +1,6 @@
 package io.concord.spring;
 
+import io.concord.jcache.api.EffectiveSetting;
 import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.internal.LocalHits;
 import io.concord.jcache.api.CachedResults;
@@ -91,8 +92,14 @@ public class ConcordSpringCache extends AbstractValueAdaptingCache {
         return methods.entries;
     }
 
+    /** Returns the settings in effect, also those of the preset and the client. The time to live is empty if values never expire. */
     public final CacheSettings getSettings() {
-        return methods.settings;
+        return methods.settings.asAppliedBy(methods.entries);
+    }
+
+    /** Returns the settings in effect with their origins, see {@link ConcordCache#effectiveSettings}. */
+    public final Map<String, EffectiveSetting> getEffectiveSettings() {
+        return methods.entries.effectiveSettings();
     }
 
     /** Returns whether the values stay in this instance. */

@@ -14,7 +14,6 @@ public final class WrappingProvider extends ConcordCachingProvider {
                     real.unreadableIsMiss(),
                     real.codecs(),
                     real.near(),
-                    real.ttls(),
                     real.caches());
         });
     }

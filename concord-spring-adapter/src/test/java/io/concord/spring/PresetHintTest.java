@@ -1,9 +1,9 @@
 package io.concord.spring;
 
+import io.concord.settings.CacheSetting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.embedded.ConcordTest;
-import io.concord.settings.LocalPreset;
 import org.junit.jupiter.api.Test;
 
 @ConcordTest
@@ -11,7 +11,7 @@ class PresetHintTest {
     @Test
     void a_manager_without_any_choice_suggests_the_preset_once() {
         var manager = ConcordCacheManager.builder().build();
-        try (var log = new LogLines(LocalPreset.class)) {
+        try (var log = new LogLines(CacheSetting.class)) {
             manager.getCache("hinted-prices");
             manager.getCache("hinted-offers");
 

@@ -17,7 +17,6 @@ public final class FlawedCachingProvider extends ConcordCachingProvider {
                     sound.unreadableIsMiss(),
                     sound.codecs(),
                     sound.near(),
-                    sound.ttls(),
                     sound.caches());
         });
     }

@@ -1,5 +1,7 @@
 package io.concord.cache;
 
+import io.concord.cache.setup.ExpiryRules;
+import io.concord.settings.CacheSetting;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.local.LocalCaches;
 import io.concord.cache.local.LocalEntries;
@@ -9,7 +11,6 @@ import io.concord.cache.operation.CacheWiring;
 import io.concord.cache.operation.Call;
 import io.concord.cache.operation.ClusterEntries;
 import io.concord.cache.operation.NearReads;
-import io.concord.cache.setup.CacheSetup;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.shared.SharedValues;
 import io.concord.cache.statistics.Reporter;
@@ -53,15 +54,16 @@ public final class CacheEngine {
 
     /** Returns the entrance for one adapter. The steps of {@code background} must run on the threads of the manager. */
     public CachedResults results(ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies) {
-        return results(policy, background, copies, settings.ofLocalValues());
+        return results(policy, background, copies, settings.ofLocalValues().expiry());
     }
 
-    /** Returns the entrance for an adapter that applies some of the cache's settings itself. */
+    /** Returns the entrance for an adapter that may apply the expiry of local values itself. */
     public CachedResults results(
-            ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies, CacheSetup setup) {
+            ResultPolicy policy, Call<Object, Object> background, NearReads<Object> copies, ExpiryRules expiry) {
+ var setup = settings.ofLocalValues();
         var cluster = new ClusterEntries(
-                cache, background, policy.keyPrefix(), localCaches.stamps(), settings.keepsEntries());
-        var local = localEntries(cluster, settings.mode(policy), setup);
+                cache, background, policy.keyPrefix(), localCaches.stamps(), setup.keepsEntries());
+        var local = localEntries(cluster, settings.mode(policy), expiry);
         var state = new ResultState(
                 local == null ? cluster : local, policy, evictionRetries, waits, EnumSet.allOf(Safeguard.class));
         state.availability.followLease(localCaches::isLeased);
@@ -77,7 +79,7 @@ public final class CacheEngine {
         return new Results(parts, policy, false);
     }
 
-    private @Nullable LocalEntries localEntries(ClusterEntries cluster, ResultMode mode, CacheSetup setup) {
+    private @Nullable LocalEntries localEntries(ClusterEntries cluster, ResultMode mode, ExpiryRules expiry) {
         if (!mode.isLocal()) {
             return null;
         }
@@ -89,7 +91,7 @@ public final class CacheEngine {
                                     + "': it has a loader or a writer");
             return null;
         }
-        return new LocalEntries(cluster, subscription(), setup, mode.onUnavailable() == OnUnavailable.STALE);
+        return new LocalEntries(cluster, subscription(), settings.ofLocalValues(), expiry, mode.onUnavailable() == OnUnavailable.STALE);
     }
 
     public int unsentEvictions() {
@@ -104,7 +106,7 @@ public final class CacheEngine {
         var made = subscription;
         if (made == null) {
             made = new Subscription(
-                    localCaches, wiring.store().namespace(), wiring.store().opening(), settings.current());
+                    localCaches, wiring.store().namespace(), wiring.store().opening(), settings.ofLocalValues());
             wiring.statistics().countEvictionsBy(made.cache()::evictions);
             made.cache().countIn(wiring.statistics().activity());
             subscription = made;
@@ -125,12 +127,12 @@ public final class CacheEngine {
     private Reporter.Status status() {
         var made = subscription;
         boolean isLocal = made != null && !made.isTooOld();
-        var near = settings.current().nearCache();
+        var near = settings.ofSharedValues().get(CacheSetting.NEAR_CACHE);
         var shared =
                 near == NearSettings.Mode.OFF ? "shared" : "near-" + near.name().toLowerCase(Locale.ROOT);
         return new Reporter.Status(
                 isLocal ? InstanceReport.Cache.LOCAL : shared,
-                settings.describe(isLocal, wiring.expiry().isFixed()),
+                settings.describe(isLocal),
                 made == null ? 0 : made.cache().localEntries(),
                 cache.isClosed());
     }

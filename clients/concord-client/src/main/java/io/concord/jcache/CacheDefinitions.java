@@ -1,9 +1,9 @@
 package io.concord.jcache;
 
-import io.concord.cache.setup.SetupResolver;
+import io.concord.settings.SettingValue;
+import io.concord.settings.CacheSetting;
 import io.concord.cache.setup.TierSizes;
 import io.concord.jcache.api.CachePatterns;
-import io.concord.jcache.api.Values;
 import io.concord.jcache.foreign.EhcacheFile;
 import io.concord.jcache.foreign.ForeignObject;
 import io.concord.jcache.foreign.ForeignSettings;
@@ -97,14 +97,14 @@ final class CacheDefinitions {
     private <K, V> Definition<K, V> define(
             String name, MutableConfiguration<K, V> configuration, ForeignSettings own, boolean hasTypes) {
         var settings = own.or(environment.file().switches());
-        if (environment.caches().enablesStatistics()) {
+        if (environment.caches().ofAll(CacheSetting.ENABLE_STATISTICS).orElse(false)) {
             configuration.setStatisticsEnabled(true);
         }
         settings.statistics().ifPresent(configuration::setStatisticsEnabled);
         settings.management().ifPresent(configuration::setManagementEnabled);
         settings.byReference()
                 .ifPresent(byReference -> configuration.setStoreByValue(!byReference || !allowsReferences(name)));
-        if (SetupResolver.isTimestamps(name)) {
+        if (environment.sources(name).isTimestamps()) {
             if (settings.expiry().isPresent() || !settings.size().equals(TierSizes.NONE)) {
                 LOG.log(
                         Level.INFO,
@@ -124,8 +124,8 @@ final class CacheDefinitions {
 
     /** Returns whether the cache has local values. Warns once if the application has not chosen. */
     private boolean allowsReferences(String name) {
-        var choice = environment.caches().values();
-        var values = CachePatterns.find(choice.ofCaches(), name).or(environment.caches()::defaultValues);
+        var sources = environment.sources(name);
+        var values = sources.chosen(CacheSetting.VALUES).or(() -> sources.ofPreset(CacheSetting.VALUES)).map(SettingValue::value);
         if (values.isEmpty() && !warnedOfSharing.getAndSet(true)) {
             LOG.log(
                     Level.WARNING,
@@ -134,10 +134,10 @@ final class CacheDefinitions {
                             + " If the application can load the values again, set concord.client.caches." + name
                             + ".values=local. Otherwise set values=shared; see docs/caches/ehcache.md");
         }
-        return values.equals(Optional.of(Values.LOCAL.name()));
+        return values.equals(Optional.of(CacheSetting.LOCAL));
     }
 
     private boolean hasTimeToLive(String name) {
-        return CachePatterns.find(environment.ttls(), name).isPresent();
+        return environment.sources(name).chosen(CacheSetting.TIME_TO_LIVE).isPresent();
     }
 }

@@ -1,12 +1,19 @@
 package io.concord.jcache;
 
+import javax.cache.expiry.ExpiryPolicy;
+import io.concord.cache.setup.SetupResolver;
+import java.util.Objects;
+import io.concord.settings.CacheSetting;
+import javax.cache.expiry.EternalExpiryPolicy;
+import io.concord.settings.SettingSource;
+import io.concord.cache.setup.CacheSources;
+import java.util.Optional;
 import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.near.NearLimits;
 import io.concord.cache.operation.Arguments;
 import io.concord.cache.operation.CacheWiring;
 import io.concord.cache.operation.EntryStore;
-import io.concord.cache.operation.ExpiryRules;
 import io.concord.cache.operation.KeyLanes;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.cache.operation.NearReads;
@@ -25,7 +32,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import javax.cache.CacheException;
 import javax.cache.configuration.CompleteConfiguration;
-import javax.cache.configuration.Configuration;
 import javax.cache.configuration.Factory;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +45,9 @@ record CacheFactory(
      * @throws IllegalArgumentException if the name or the configuration is invalid
      * @throws UnsupportedOperationException if the configuration requires storage by reference, and no setting allows that
      */
-    <K, V> ClusteredCache<K, V> make(String name, Configuration<K, V> given, Consumer<ConcordCache<?, ?>> configurer) {
+    <K, V> ClusteredCache<K, V> make(String name, CacheDefinitions.Definition<K, V> definition, Consumer<ConcordCache<?, ?>> configurer) {
         var namespace = namespace(name);
-        var configuration = new LiveConfiguration<>(given);
+        var configuration = new LiveConfiguration<>(definition.configuration());
         var complete = configuration.copy();
         var beans = CacheBeans.of(manager.getURI(), name, configuration);
         var loader = new ReadThrough<K, V>(
@@ -51,16 +57,16 @@ record CacheFactory(
         var lanes = new KeyLanes(threads.timer());
         var writer = new WriteThrough<K, V>(
                 complete.isWriteThrough() ? made(complete.getCacheWriterFactory()) : null, lanes);
-        var settings =
-                environment.settings(name, complete.getExpiryPolicyFactory().create());
-        var setup = settings.current();
+        var policy = Objects.requireNonNull(complete.getExpiryPolicyFactory().create(), "expiry policy");
+        var settings = new SetupResolver(sources(name, complete, policy).withTiers(definition.size()), environment.near());
+        var setup = settings.ofSharedValues();
         var watch = new SharedWatch(observer -> environment.connection().watch(namespace, observer), threads.timer());
         var store = store(namespace, configuration, setup, near(namespace, setup, watch));
         var listeners = new Listeners<K, V>(store.opening(), threads.steps());
         var wiring = new CacheWiring<K, V>(
                 new Arguments<>(configuration.keyType(), configuration.valueType()),
                 store,
-                new ExpiryRules(setup.expiry()),
+                () -> settings.ofSharedValues().expiry(),
                 loader,
                 writer,
                 lanes,
@@ -68,7 +74,7 @@ record CacheFactory(
                 listeners::delivered,
                 environment.timeout(),
                 new OperationState());
-        wiring.warnIfNearCacheIsUnused();
+        
         var ahead = new AheadLoader<>(wiring, threads.loads(), threads.steps());
         var cache = new ClusteredCache<>(
                 manager,
@@ -77,7 +83,7 @@ record CacheFactory(
                         configuration,
                         settings,
                         wiring,
-                        new NearReads<>(wiring, setup.sharesValues()),
+                        new NearReads<>(wiring, setup.get(CacheSetting.SHARE_VALUES)),
                         ahead,
                         listeners,
                         beans,
@@ -93,11 +99,21 @@ record CacheFactory(
                                         ahead,
                                         loader.loader(),
                                         writer.writer(),
-                                        setup.expiry())),
+                                        policy)),
                         threads.steps()));
         listeners.bind(new CacheListeners<>(
                 new EventSource<>(cache, namespace, store.keys(), store.values(), watch, environment.timeout())));
         return opened(cache, complete, watch, configurer);
+    }
+
+    /** A configuration without a policy has the standard factory of the eternal one. The client's time to live overrides any eternal policy. */
+    private CacheSources sources(String name, CompleteConfiguration<?, ?> configuration, ExpiryPolicy policy) {
+        var sources = environment.sources(name)
+                .with(SettingSource.CREATOR, layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(configuration.isStoreByValue())));
+        boolean hasNoPolicy = policy instanceof EternalExpiryPolicy
+                && (EternalExpiryPolicy.factoryOf().equals(configuration.getExpiryPolicyFactory())
+                        || sources.chosen(CacheSetting.TIME_TO_LIVE).isPresent());
+        return hasNoPolicy ? sources : sources.withExpiry(SettingSource.CREATOR, PolicyRules.of(policy));
     }
 
     /** Creates the namespace, registers listeners and MBeans, and starts the watch. If that fails, closes the cache again. */
@@ -109,7 +125,8 @@ record CacheFactory(
         var open = cache.open();
         try {
             configurer.accept(cache);
-            boolean isLocal = open.settings().storesByReference(configuration.isStoreByValue());
+            open.settings().checkExpiry();
+boolean isLocal = open.settings().storesByReference();
             open.configuration().storeByValue(!isLocal);
             if (isLocal
                     && configuration
@@ -154,7 +171,7 @@ record CacheFactory(
         var connection = environment.connection();
         var settings = environment.near();
         var limits = new NearLimits(settings.entriesMax(), settings.bytesMax());
-        return switch (setup.nearCache()) {
+        return switch (setup.get(CacheSetting.NEAR_CACHE)) {
             case COHERENT ->
                 namespace.equals(Namespace.DEFAULT)
                         ? NearCache.validated(connection, namespace, limits)

@@ -1,5 +1,9 @@
 package io.concord.jcache;
 
+import io.concord.jcache.api.EffectiveSetting;
+import io.concord.settings.SettingLayer;
+import io.concord.cache.internal.FrameworkSettings;
+import io.concord.settings.CacheSetting;
 import io.concord.cache.CacheEngine;
 import io.concord.cache.operation.Call;
 import io.concord.cache.operation.Conditions;
@@ -94,6 +98,9 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
         }
         if (type.isInstance(open.beans().statistics())) {
             return type.cast(open.beans().statistics());
+        }
+        if (type == FrameworkSettings.class) {
+            return type.cast((FrameworkSettings) this::addSettings);
         }
         if (type == NearCacheStatistics.class) {
             return type.cast(engine.statistics());
@@ -297,7 +304,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
     public void useForResults(Eviction eviction, boolean evictableIfEmpty) {
         open.lifeCycle().requireOpen();
         open.settings().addEviction(eviction, evictableIfEmpty);
-        open.wiring().store().opening().useForResults(open.settings().current());
+        open.wiring().store().opening().useForResults(open.settings().ofSharedValues());
     }
 
     @Override
@@ -307,7 +314,7 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
 
     @Override
     public void staleMaxAgeByDefault(Duration age) {
-        open.settings().addStaleMaxAge(age);
+        open.settings().add(layer -> layer.with(CacheSetting.STALE_MAX_AGE, Optional.of(age)));
     }
 
     @Override
@@ -335,9 +342,18 @@ sealed class ClusteredCache<K, V> extends SynchronousCache<K, V> implements Conc
 
     @Override
     public void expireByDefault(ExpiryPolicy policy) {
-        open.settings().addExpiry(policy);
-        open.wiring().expiry().use(open.settings().current().expiry());
-        open.wiring().warnIfNearCacheIsUnused();
+        open.settings().addExpiry(PolicyRules.of(policy));
+        open.settings().checkExpiry();
+    }
+
+    private void addSettings(Map<String, String> settings) {
+        open.settings().add(layer -> layer.with(SettingLayer.ofFramework(settings)));
+        open.settings().checkExpiry();
+    }
+
+    @Override
+    public Map<String, EffectiveSetting> effectiveSettings() {
+        return open.settings().effective(open.configuration().storesByValue());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.concord.jcache;
 
+import io.concord.cache.internal.FrameworkSettings;
+import io.concord.settings.CacheSetting;
 import io.concord.cache.EvictionRetries;
 import io.concord.cache.internal.Availability;
 import io.concord.cache.internal.OutageSource;
@@ -8,7 +10,6 @@ import io.concord.cache.near.Borrower;
 import io.concord.cache.near.NearCache;
 import io.concord.cache.operation.BulkRemovals;
 import io.concord.cache.setup.SetupResolver;
-import io.concord.cache.setup.TierSizes;
 import io.concord.cache.statistics.Reporter;
 import io.concord.cache.store.CallerThread;
 import io.concord.core.model.EntryName;
@@ -22,8 +23,6 @@ import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.Outage;
 import io.concord.jcache.api.RefusedException;
-import io.concord.jcache.api.Values;
-import io.concord.settings.LocalPreset;
 import io.concord.spi.EmbeddedLink;
 import io.concord.spi.Failures;
 import io.concord.spi.Suspendable;
@@ -124,7 +123,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     void suggestPreset(String cache) {
         if (!hasSuggestedPreset.getAndSet(true)) {
-            System.getLogger(LocalPreset.class.getName())
+            System.getLogger(CacheSetting.class.getName())
                     .log(
                             System.Logger.Level.INFO,
                             "Concord keeps the values of cache '" + cache
@@ -169,8 +168,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
     }
 
     private <K, V> ClusteredCache<K, V> open(String name, CacheDefinitions.Definition<K, V> definition) {
-        var cache = factory.make(
-                name, definition.configuration(), made -> configure((ClusteredCache<?, ?>) made, definition.size()));
+        var cache = factory.make(name, definition, made -> configure((ClusteredCache<?, ?>) made));
         if (!definition.hasTypes()) {
             untyped.add(cache);
         }
@@ -180,10 +178,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         return cache;
     }
 
-    private void configure(ClusteredCache<?, ?> made, TierSizes size) {
-        var settings = made.open().settings();
-        settings.addSize(size);
-        made.open().wiring().store().opening().use(settings.current());
+    private void configure(ClusteredCache<?, ?> made) {
         configuring.put(made.getName(), made);
         try {
             configurers.forEach(action -> action.accept(made));
@@ -338,7 +333,7 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
         return open.stream().noneMatch(SetupResolver::needsCluster)
                 && (open.stream().anyMatch(SetupResolver::isLocal)
                         || isLocalByDefault()
-                        || environment.caches().values().has(Values.LOCAL.name()));
+                        || environment.caches().ofAnyCache(CacheSetting.VALUES).contains(CacheSetting.LOCAL));
     }
 
     /** Treats {@code forbidden} as an answer: the cluster checks the newest access rules first, which takes a majority, too. */
@@ -460,6 +455,9 @@ final class ConcordCacheManager implements ConcordCaches, EmbeddedLink.Client, S
 
     @Override
     public <T> T unwrap(Class<T> type) {
+        if (type == FrameworkSettings.class) {
+            return type.cast((FrameworkSettings) environment::checkDefaults);
+        }
         if (type.isInstance(this)) {
             return type.cast(this);
         }

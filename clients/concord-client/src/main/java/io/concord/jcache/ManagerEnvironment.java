@@ -1,9 +1,11 @@
 package io.concord.jcache;
 
+import io.concord.settings.SettingLayer;
+import io.concord.cache.setup.CacheSources;
+import io.concord.settings.SettingSource;
 import io.concord.cache.operation.Exceptions;
 import io.concord.cache.setup.SetupResolver;
 import io.concord.cache.statistics.Reporter;
-import io.concord.jcache.api.CachePatterns;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
@@ -18,10 +20,8 @@ import io.concord.transport.StoreConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import javax.cache.expiry.ExpiryPolicy;
 
 /**
  * The objects that the caches of one manager share.
@@ -29,7 +29,6 @@ import javax.cache.expiry.ExpiryPolicy;
  * @param timeout the timeout of an operation
  * @param unreadableIsMiss whether a value that this version of the application cannot decode is treated as absent
  * @param near the settings of each cache's near cache
- * @param ttls the time to live of entries, by cache name, for caches without an expiry policy
  * @param file the file that the manager's URI names
  * @param cacheNames names and patterns of further caches that exist without {@code createCache}
  */
@@ -39,7 +38,6 @@ record ManagerEnvironment(
         boolean unreadableIsMiss,
         Codecs codecs,
         NearSettings near,
-        Map<String, Duration> ttls,
         CacheOptions caches,
         EhcacheFile file,
         List<String> cacheNames) {
@@ -50,9 +48,8 @@ record ManagerEnvironment(
             boolean unreadableIsMiss,
             Codecs codecs,
             NearSettings near,
-            Map<String, Duration> ttls,
             CacheOptions caches) {
-        this(connection, timeout, unreadableIsMiss, codecs, near, ttls, caches, EhcacheFile.NONE, List.of());
+        this(connection, timeout, unreadableIsMiss, codecs, near, caches, EhcacheFile.NONE, List.of());
     }
 
     /**
@@ -85,18 +82,13 @@ record ManagerEnvironment(
                 values.undecodableIsMiss(),
                 new Codecs(key.classLoader(), serial, values.compressFromBytes(), values.exactKeys()),
                 settings.near(),
-                settings.ttls(),
                 settings.caches(),
                 file,
                 settings.opening().cacheNames());
     }
 
-    SetupResolver settings(String cache, ExpiryPolicy ofCreator) {
-        var settings = new SetupResolver(cache, caches, near);
-        settings.createdWith(
-                Objects.requireNonNull(ofCreator, "expiry policy"),
-                CachePatterns.find(ttls, cache).orElse(null));
-        return settings;
+    CacheSources sources(String cache) {
+        return CacheSources.of(cache, caches);
     }
 
     /** Names the instance, and returns the sender of its reports; empty if the connection has no HTTP. */
@@ -104,5 +96,10 @@ record ManagerEnvironment(
         return connection instanceof HttpStoreConnection http
                 ? Optional.of(new Reporter(http.identify(application), http.reports()))
                 : Optional.empty();
+    }
+
+    /** Throws if a cache with these settings of a framework could not open. */
+    void checkDefaults(Map<String, String> settings) {
+        new SetupResolver(sources("*").with(SettingSource.FRAMEWORK, none -> SettingLayer.ofFramework(settings)), near).checkExpiry();
     }
 }

@@ -3,7 +3,6 @@ package io.concord.settings;
 import io.concord.spi.EmbeddedLink;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +20,8 @@ import java.util.Properties;
  * @param near the settings of the near caches
  * @param proxy the HTTP proxy to the cluster; empty for a direct connection
  * @param standingConnection whether requests may go over a standing connection
- * @param ttls times to live for caches whose configuration does not set an expiry policy, by the names of the caches
  * @param embedded the store in this JVM; it replaces address and token when the client connects, see {@link #at}
- * @param caches eviction and reopening of caches
+ * @param caches the settings of caches
  * @param opening the caches that exist without being created, and the URIs that a manager accepts
  */
 public record ClientSettings(
@@ -35,7 +33,6 @@ public record ClientSettings(
         NearSettings near,
         Optional<InetSocketAddress> proxy,
         boolean standingConnection,
-        Map<String, Duration> ttls,
         Optional<EmbeddedAddress> embedded,
         CacheOptions caches,
         OpeningSettings opening) {
@@ -46,7 +43,7 @@ public record ClientSettings(
      */
     public static final URI DEFAULT_URI = URI.create("concord:default");
 
-    /** Creates settings without eviction. */
+    /** Creates settings with the defaults for caches. */
     public ClientSettings(
             ClusterAddress address,
             TokenOrigin token,
@@ -56,7 +53,6 @@ public record ClientSettings(
             NearSettings near,
             Optional<InetSocketAddress> proxy,
             boolean standingConnection,
-            Map<String, Duration> ttls,
             Optional<EmbeddedAddress> embedded) {
         this(
                 address,
@@ -67,7 +63,6 @@ public record ClientSettings(
                 near,
                 proxy,
                 standingConnection,
-                ttls,
                 embedded,
                 CacheOptions.STANDARD,
                 OpeningSettings.STANDARD);
@@ -84,7 +79,6 @@ public record ClientSettings(
                 NearSettings.STANDARD,
                 Optional.empty(),
                 true,
-                Map.of(),
                 Optional.empty());
     }
 
@@ -99,7 +93,6 @@ public record ClientSettings(
                 near,
                 proxy,
                 standingConnection,
-                ttls,
                 embedded,
                 caches,
                 opening);

@@ -1,50 +1,22 @@
 package io.concord.settings;
 
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.Optional;
 
 /**
- * The settings of the near caches.
+ * The limits of the near caches.
  *
  * @param staleness how old an entry from memory may be in the mode {@link Mode#BOUNDED}
  * @param entriesMax the maximum number of entries in each cache
  * @param bytesMax the approximate maximum size of keys and values in each cache
- * @param modes the modes of single caches, by name
- * @param sharing whether hits may return the same mutable object, by the name of the cache
  */
-public record NearSettings(
-        Mode mode,
-        Duration staleness,
-        int entriesMax,
-        long bytesMax,
-        Map<String, Mode> modes,
-        Map<String, Boolean> sharing) {
-    static final String MODES = "it must be off, validated, bounded or coherent";
+public record NearSettings(Duration staleness, int entriesMax, long bytesMax) {
+    public static final NearSettings STANDARD = of(SettingSources.none());
 
-    /** The defaults: nothing is kept in memory. */
-    public static final NearSettings STANDARD = of(Mode.OFF, SettingSources.none());
-
-    /** Creates the same settings for all caches. */
-    public NearSettings(Mode mode, Duration staleness, int entriesMax, long bytesMax) {
-        this(mode, staleness, entriesMax, bytesMax, Map.of(), Map.of());
-    }
-
-    static Optional<Mode> parse(String text) {
-        return Arrays.stream(Mode.values())
-                .filter(mode -> mode.name().equalsIgnoreCase(text))
-                .findFirst();
-    }
-
-    static NearSettings of(Mode mode, SettingSources sources) {
+    static NearSettings of(SettingSources sources) {
         return new NearSettings(
-                mode,
                 Duration.ofMillis(sources.number(ClientKey.NEAR_CACHE_STALENESS_MILLIS)),
                 (int) sources.number(ClientKey.NEAR_CACHE_ENTRIES_MAX),
-                sources.number(ClientKey.NEAR_CACHE_BYTES_MAX),
-                sources.ofCaches("near-cache", NearSettings::parse, MODES),
-                sources.ofCaches("share-values", CacheOptions::flag, "it must be true or false"));
+                sources.number(ClientKey.NEAR_CACHE_BYTES_MAX));
     }
 
     /** How reads use the entries in memory. */

@@ -1,5 +1,7 @@
 package io.concord.settings;
 
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import io.concord.core.format.SavedText;
 import io.concord.core.protocol.Spelling;
 import java.io.IOException;
@@ -33,19 +35,7 @@ final class SettingSources {
     /** The key of a setting of one cache. */
     private static final Pattern OF_CACHE = Pattern.compile("concord[.]client[.]caches[.](.+)[.]([^.]+)");
 
-    private static final List<String> CACHE_SETTINGS = List.of(
-            "time-to-live",
-            "evictable",
-            "max-entries",
-            "max-size",
-            "near-cache",
-            "share-values",
-            "values",
-            "on-unavailable",
-            "stale-max-age",
-            "put-after-miss",
-            "store-by-value",
-            "contents");
+    
 
     private final Properties properties;
     private final Properties system;
@@ -54,7 +44,12 @@ final class SettingSources {
     private final List<String> problems = new ArrayList<>();
 
     /** A value, and its source for messages. */
-    record Found(Object value, String place) {}
+    record Found(Object value, String place) {
+        /** Returns the key or variable that the place names. */
+        String key() {
+            return place.replaceFirst("^((system )?property|variable) | in " + FILE + "$", "");
+        }
+    }
 
     private SettingSources(Properties properties, Properties system, Map<String, String> variables) {
         this.properties = properties;
@@ -171,26 +166,43 @@ final class SettingSources {
         return standard;
     }
 
-    /** Returns a setting of single caches, by cache name. Reports invalid values with the rule. */
-    <T> Map<String, T> ofCaches(String setting, Function<String, Optional<T>> parser, String rule) {
-        var given = new TreeMap<String, Found>();
-        given.putAll(ofCachesIn(file, setting, "%s in " + FILE));
-        given.putAll(ofCachesIn(system, setting, "system property %s"));
-        given.putAll(ofCachesIn(properties, setting, "property %s"));
-        var values = new HashMap<String, T>();
-        given.forEach((cache, found) -> parser.apply(found.value().toString())
-                .ifPresentOrElse(
-                        value -> values.put(cache, value),
-                        () -> report(found.place() + " is '" + found.value() + "'; " + rule)));
-        return values;
+    Optional<Found> ofAllCaches(CacheSetting<?> setting) {
+        return setting.keyOfAll()
+                .flatMap(key -> property(key).or(() -> starterDefault(CacheOptions.FROM_STARTER, setting)).or(() -> ambient(key)));
     }
 
-    private static Map<String, Found> ofCachesIn(Properties source, String setting, String place) {
+    /** Returns a setting by the names of the caches. */
+    Map<String, Found> ofSingleCaches(CacheSetting<?> setting) {
+        var given = new TreeMap<String, Found>();
+        if (setting.sources().contains(SettingSource.ONE_CACHE)) {
+            var prefix = "concord.client.caches.";
+            given.putAll(below(prefix, file, setting, key -> key + " in " + FILE));
+            given.putAll(below(prefix, system, setting, key -> "system property " + key));
+            given.putAll(starterCaches(CacheOptions.FROM_STARTER, setting));
+            given.putAll(below(prefix, properties, setting, key -> "property " + key));
+        }
+        return given;
+    }
+
+    /** Returns the property of Spring Boot for all caches. {@link CacheOptions} has the markers. */
+    Optional<Found> starterDefault(String marker, CacheSetting<?> setting) {
+        return Stream.of("concord.cache.defaults." + setting, "concord.cache." + setting)
+                .flatMap(key -> found(properties.get(marker + key), "property " + key).stream())
+                .findFirst();
+    }
+
+    Map<String, Found> starterCaches(String marker, CacheSetting<?> setting) {
+        return below(marker + "concord.cache.caches.", properties, setting, key -> "property " + key.substring(marker.length()));
+    }
+
+    private static Map<String, Found> below(String prefix, Properties source, CacheSetting<?> setting, UnaryOperator<String> place) {
         var given = new HashMap<String, Found>();
-        source.forEach((key, value) -> {
-            var parts = OF_CACHE.matcher(key.toString());
-            if (parts.matches() && parts.group(2).equals(setting)) {
-                found(value, place.formatted(key)).ifPresent(found -> given.put(parts.group(1), found));
+        var suffix = "." + setting;
+        source.forEach((any, value) -> {
+            var key = any.toString();
+            int end = key.length() - suffix.length();
+            if (key.startsWith(prefix) && key.endsWith(suffix) && end > prefix.length()) {
+                found(value, place.apply(key)).ifPresent(found -> given.put(key.substring(prefix.length(), end), found));
             }
         });
         return given;
@@ -200,7 +212,7 @@ final class SettingSources {
     private static List<String> candidates(String key, List<String> general) {
         var parts = OF_CACHE.matcher(key);
         return parts.matches()
-                ? CACHE_SETTINGS.stream()
+                ? CacheSetting.of(SettingSource.ONE_CACHE).stream().map(CacheSetting::name)
                         .map(key.substring(0, parts.start(2))::concat)
                         .toList()
                 : general;

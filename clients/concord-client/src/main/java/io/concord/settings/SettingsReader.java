@@ -1,14 +1,11 @@
 package io.concord.settings;
 
-import io.concord.core.protocol.Durations;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,10 +24,9 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
                 isCluster ? tls() : TlsSettings.STANDARD,
                 TransportSettings.of(sources),
                 values(),
-                NearSettings.of(nearMode(), sources),
+                NearSettings.of(sources),
                 isCluster ? proxy() : Optional.empty(),
                 flag(ClientKey.STANDING_CONNECTION, true),
-                ttls(),
                 embedded,
                 CacheOptions.of(sources, flag(ClientKey.REOPEN_CACHES, false)),
                 OpeningSettings.of(sources, flag(ClientKey.IGNORE_FOREIGN_URI, false)));
@@ -111,12 +107,7 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
         });
     }
 
-    private Map<String, Duration> ttls() {
-        return sources.ofCaches(
-                "time-to-live",
-                text -> Durations.parse(text).filter(time -> !time.isNegative() && !time.isZero()),
-                Durations.EXAMPLES);
-    }
+    
 
     private boolean flag(ClientKey key, boolean otherwise) {
         var given = text(key, String.valueOf(otherwise));
@@ -164,13 +155,7 @@ record SettingsReader(SettingSources sources, ClassLoader loader) {
                 : filter;
     }
 
-    private NearSettings.Mode nearMode() {
-        var given = text(ClientKey.NEAR_CACHE, NearSettings.Mode.OFF.name());
-        return NearSettings.parse(given).orElseGet(() -> {
-            sources.report(ClientKey.NEAR_CACHE.key() + " is '" + given + "'; " + NearSettings.MODES);
-            return NearSettings.Mode.OFF;
-        });
-    }
+    
 
     private String text(ClientKey key, String otherwise) {
         return sources.anywhere(key)

@@ -16,7 +16,7 @@ record TokenReader(SettingSources sources, ClassLoader loader) {
             return token(key.get());
         }
         ClientKey.all()
-                .filter(each -> each.name().startsWith("OAUTH_"))
+                .filter(each -> each.key().startsWith("concord.client.oauth."))
                 .flatMap(each -> sources.anywhere(each).stream())
                 .findFirst()
                 .ifPresent(lone -> reportMissing(lone, ClientKey.OAUTH_TOKEN_URI.key()));
@@ -25,13 +25,13 @@ record TokenReader(SettingSources sources, ClassLoader loader) {
 
     private TokenOrigin token(ClientKey key) {
         var found = sources.anywhere(key).orElseThrow();
-        return switch (key) {
-            case TOKEN_SUPPLIER -> supplied(found);
-            case TOKEN_FILE ->
-                sources.path(found).<TokenOrigin>map(TokenOrigin.InFile::new).orElseGet(TokenOrigin.None::new);
-            case OAUTH_TOKEN_URI -> credentials(found);
-            default -> fixed(found);
-        };
+        if (key == ClientKey.TOKEN_SUPPLIER) {
+            return supplied(found);
+        }
+        if (key == ClientKey.TOKEN_FILE) {
+            return sources.path(found).<TokenOrigin>map(TokenOrigin.InFile::new).orElseGet(TokenOrigin.None::new);
+        }
+        return key == ClientKey.OAUTH_TOKEN_URI ? credentials(found) : fixed(found);
     }
 
     private TokenOrigin fixed(SettingSources.Found found) {

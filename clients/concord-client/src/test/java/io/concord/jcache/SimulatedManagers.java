@@ -26,7 +26,6 @@ public final class SimulatedManagers {
                 true,
                 codecs,
                 settings.near(),
-                settings.ttls(),
                 settings.caches());
         Executor steps = step -> timer.after(0, step);
         return new ConcordCacheManager(

@@ -1,9 +1,14 @@
 package io.concord.settings;
 
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.Locale;
+import java.nio.file.Files;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,7 +17,7 @@ class CacheOptionsTest {
     @ParameterizedTest
     @CsvSource({"0,0", "100,100", "100B,100", "2kb,2048", "64 MiB,67108864", "3GB,3221225472"})
     void a_size_may_have_a_unit(String text, long bytes) {
-        assertThat(read("com.acme.Book.max-size", text).maxBytes()).isEqualTo(Map.of("com.acme.Book", bytes));
+        assertThat(read("com.acme.Book.max-size", text).ofClient().ofCaches()).hasEntrySatisfying("com.acme.Book", layer -> assertThat(layer.get(CacheSetting.MAX_SIZE)).contains(bytes));
     }
 
     @ParameterizedTest
@@ -27,6 +32,23 @@ class CacheOptionsTest {
     })
     void a_wrong_setting_is_refused(String key, String value, String message) {
         assertThatThrownBy(() -> read(key, value)).hasMessageContaining(message);
+    }
+
+    @Test
+    void the_manual_lists_each_setting_with_its_defaults_and_sources() throws IOException {
+        var rows = Files.readAllLines(Path.of("../../docs/reference/cache-settings.md")).stream()
+                .dropWhile(line -> !line.startsWith("| `preset`"))
+                .takeWhile(line -> line.startsWith("|"));
+
+        assertThat(rows).containsExactlyElementsOf(CacheSetting.all().stream().map(CacheOptionsTest::row).toList());
+    }
+
+    private static <T> String row(CacheSetting<T> setting) {
+        var text = setting.type().printer().andThen(value -> "`" + value + "`");
+        var ifLocal = setting.standard(true).equals(setting.standard(false)) ? "" : "; " + text.apply(setting.standard(true)) + " if local";
+        var sources = setting.sources().stream().map(source -> source.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        return "| `%s` | %s | %s | %s |".formatted(setting, text.apply(setting.standard(false)) + ifLocal,
+                setting.inPreset(CacheSetting.LOCAL).map(text).orElse(""), sources.collect(Collectors.joining(", ")));
     }
 
     private CacheOptions read(String key, String value) {

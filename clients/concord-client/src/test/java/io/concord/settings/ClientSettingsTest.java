@@ -1,5 +1,6 @@
 package io.concord.settings;
 
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -117,7 +118,7 @@ class ClientSettingsTest {
     void a_setting_can_give_a_single_cache_its_time_to_live() {
         file = "concord.client.caches.web.sessions.time-to-live=30m\nconcord.client.caches.users.time-to-live=1d";
         properties.setProperty("concord.client.caches.users.time-to-live", "2h");
-        assertThat(read(ClientSettings.DEFAULT_URI).ttls())
+        assertThat(ttls(ClientSettings.DEFAULT_URI))
                 .isEqualTo(Map.of("web.sessions", Duration.ofMinutes(30), "users", Duration.ofHours(2)));
 
         properties.setProperty("concord.client.caches.users.time-to-live", "0s");
@@ -154,7 +155,7 @@ class ClientSettingsTest {
         assertThat(host(ClientSettings.DEFAULT_URI)).isEqualTo("system");
         assertThat(host(NAMED)).isEqualTo("named");
         assertThat(read(NAMED).transport().timeout()).isEqualTo(Duration.ofMillis(4));
-        assertThat(read(NAMED).ttls()).isEqualTo(Map.of("users", Duration.ofMinutes(3)));
+        assertThat(ttls(NAMED)).isEqualTo(Map.of("users", Duration.ofMinutes(3)));
 
         properties.setProperty("concord.client.endpoints", "concord://property/");
         properties.put("concord.client.timeout-millis", 3);
@@ -234,7 +235,7 @@ class ClientSettingsTest {
     @Test
     void the_near_cache_is_off_by_default() {
         assertThat(read(NAMED).near()).isEqualTo(NearSettings.STANDARD);
-        assertThat(NearSettings.STANDARD.mode()).isEqualTo(NearSettings.Mode.OFF);
+        assertThat(read(NAMED).caches().ofAll(CacheSetting.NEAR_CACHE)).isEmpty();
 
         properties.setProperty("concord.client.near-cache", "bounded");
         properties.setProperty("concord.client.near-cache-staleness-millis", "3000");
@@ -242,7 +243,8 @@ class ClientSettingsTest {
         file = "concord.client.near-cache-bytes-max=2048";
 
         assertThat(read(NAMED).near())
-                .isEqualTo(new NearSettings(NearSettings.Mode.BOUNDED, Duration.ofSeconds(3), 7, 2048));
+                .isEqualTo(new NearSettings(Duration.ofSeconds(3), 7, 2048));
+assertThat(read(NAMED).caches().ofAll(CacheSetting.NEAR_CACHE)).contains(NearSettings.Mode.BOUNDED);
     }
 
     @Test
@@ -254,7 +256,7 @@ class ClientSettingsTest {
                 .isThrownBy(() -> read(NAMED))
                 .satisfies(failure -> assertThat(failure.problems())
                         .containsExactlyInAnyOrder(
-                                "concord.client.near-cache is 'always'; it must be off, validated, bounded or coherent",
+                                "property concord.client.near-cache is 'always'; it must be off, validated, bounded or coherent",
                                 "property concord.client.near-cache-entries-max is '0'; it must be a number between 1 and"
                                         + " 10000000"));
     }
@@ -315,6 +317,11 @@ class ClientSettingsTest {
                         .map(key -> "| `" + key.key() + "` | "
                                 + key.standard().map(String::valueOf).orElse("") + " | " + key.why() + " |")
                         .toList());
+    }
+
+    private Map<String, Duration> ttls(URI uri) {
+        return read(uri).caches().ofClient().ofCaches().entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, cache -> cache.getValue().get(CacheSetting.TIME_TO_LIVE).orElseThrow()));
     }
 
     private String host(URI uri) {

@@ -38,7 +38,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -128,7 +127,6 @@ class HttpStoreConnectionTest {
                 settings.near(),
                 Optional.of(address),
                 true,
-                Map.of(),
                 Optional.empty());
 
         assertThat(value(connect(through).write(increment()))).isEqualTo(1);

@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -434,7 +433,6 @@ class StandingExchangeTest {
                         plain.near(),
                         plain.proxy(),
                         false,
-                        Map.of(),
                         Optional.empty()),
                 Exceptions::of));
 

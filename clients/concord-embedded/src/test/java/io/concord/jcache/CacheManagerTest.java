@@ -12,7 +12,6 @@ import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
-import io.concord.settings.NearSettings;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
 import java.lang.management.ManagementFactory;
@@ -91,7 +90,7 @@ class CacheManagerTest {
     }
 
     private CacheManager over(StoreConnection connection) {
-        return shared.manager(SharedStore.environment(connection, NearSettings.STANDARD));
+        return shared.manager(SharedStore.environment(connection));
     }
 
     @Test

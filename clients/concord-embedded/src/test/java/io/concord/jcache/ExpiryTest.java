@@ -7,9 +7,6 @@ import io.concord.core.model.NamespaceSettings;
 import io.concord.core.operation.DataOperation;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
-import io.concord.settings.CacheOptions;
-import io.concord.settings.NearSettings;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.cache.Cache;
@@ -78,15 +75,7 @@ class ExpiryTest {
 
     @Test
     void a_cache_without_a_policy_uses_the_ttl_that_is_configured_for_its_name() {
-        var known = SharedStore.environment(shared.connect(), NearSettings.STANDARD);
-        var manager = shared.manager(new ManagerEnvironment(
-                known.connection(),
-                known.timeout(),
-                false,
-                known.codecs(),
-                known.near(),
-                Map.of("sessions", java.time.Duration.ofHours(1)),
-                CacheOptions.STANDARD));
+        var manager = shared.manager(SharedStore.environment(shared.connect(), "caches.sessions.time-to-live=1h"));
         var sessions = manager.createCache("sessions", silent());
         var users = manager.createCache("users", silent());
         sessions.put("alice", "1");

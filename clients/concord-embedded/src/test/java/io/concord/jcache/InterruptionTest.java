@@ -9,7 +9,6 @@ import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.IndeterminateException;
 import io.concord.jcache.api.UnavailableException;
-import io.concord.settings.NearSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -209,7 +208,7 @@ class InterruptionTest {
     }
 
     private CacheManager manager() {
-        return shared.manager(SharedStore.environment(connection, NearSettings.STANDARD));
+        return shared.manager(SharedStore.environment(connection));
     }
 
     private record Hearing(List<Object> heard) implements CacheWriter<String, String> {

@@ -8,11 +8,9 @@ import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UnavailableException;
 import io.concord.settings.CacheOptions;
-import io.concord.settings.NearSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.cache.Cache;
@@ -101,9 +99,9 @@ class LaneDeadlineTest {
 
     @SuppressWarnings("unchecked")
     private ConcordCache<String, String> cache(Duration timeout) {
-        var known = SharedStore.environment(connection, NearSettings.STANDARD);
+        var known = SharedStore.environment(connection);
         return shared.manager(new ManagerEnvironment(
-                        connection, timeout, false, known.codecs(), known.near(), Map.of(), CacheOptions.STANDARD))
+                        connection, timeout, false, known.codecs(), known.near(), CacheOptions.STANDARD))
                 .createCache(
                         "written",
                         new MutableConfiguration<String, String>()

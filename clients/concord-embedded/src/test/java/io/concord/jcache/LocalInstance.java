@@ -15,7 +15,6 @@ import io.concord.jcache.api.UnavailableException;
 import io.concord.jcache.api.UnsupportedKeyException;
 import io.concord.jcache.api.Values;
 import io.concord.settings.ClientSettings;
-import io.concord.settings.NearSettings;
 import io.concord.transport.HttpStoreConnection;
 import io.concord.transport.StoreConnection;
 import java.lang.reflect.Proxy;
@@ -83,7 +82,7 @@ final class LocalInstance implements ResultPolicy {
                     return answer != null ? answer : method.invoke(real, arguments);
                 });
         manager = new ConcordCachingProvider(
-                        (key, ignored) -> SharedStore.environment(connection, NearSettings.STANDARD))
+                        (key, ignored) -> SharedStore.environment(connection))
                 .getCacheManager(URI.create("concord://h1/"), null);
         manager.unwrap(ConcordCaches.class).configureCaches(configurer);
         cache = manager.createCache("prices", configuration).unwrap(ConcordCache.class);

@@ -133,8 +133,7 @@ class NearCachedCacheTest {
     }
 
     private Cache<String, String> cache(NearSettings.Mode mode) {
-        var near = new NearSettings(mode, Duration.ofMinutes(1), 100, 1_000_000);
-        return shared.manager(near)
+                return shared.manager(mode)
                 .createCache("users", new MutableConfiguration<String, String>().setTypes(String.class, String.class));
     }
 }

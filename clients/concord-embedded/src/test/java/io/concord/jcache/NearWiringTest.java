@@ -309,8 +309,7 @@ class NearWiringTest {
     }
 
     private CacheManager manager(NearSettings.Mode mode) {
-        var near = new NearSettings(mode, java.time.Duration.ofHours(1), 100, 1_000_000);
-        return shared.manager(SharedStore.environment(connection, near));
+                return shared.manager(SharedStore.environment(connection, mode));
     }
 
     private static MutableConfiguration<String, String> strings() {

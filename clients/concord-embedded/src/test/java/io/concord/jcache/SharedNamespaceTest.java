@@ -15,7 +15,6 @@ import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.ConcordCaches;
 import io.concord.jcache.api.RefusedException;
-import io.concord.settings.NearSettings;
 import io.concord.transport.StoreConnection;
 import io.concord.transport.WatchObserver;
 import java.util.List;
@@ -160,7 +159,7 @@ class SharedNamespaceTest {
 
     private CacheManager manager(Writes writes) {
         return shared.manager(
-                SharedStore.environment(new Intercepted(shared.connect(), writes), NearSettings.STANDARD));
+                SharedStore.environment(new Intercepted(shared.connect(), writes)));
     }
 
     private void limit(String name, Evictable evictable, long entries) {

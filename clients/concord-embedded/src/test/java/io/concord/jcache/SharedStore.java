@@ -8,7 +8,6 @@ import io.concord.core.protocol.batch.BatchOperation;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.codec.Codecs;
 import io.concord.jcache.codec.SerialSettings;
-import io.concord.settings.CacheOptions;
 import io.concord.settings.ClientSettings;
 import io.concord.settings.NearSettings;
 import io.concord.transport.HttpStoreConnection;
@@ -18,7 +17,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,12 +52,12 @@ final class SharedStore implements AutoCloseable {
 
     /** Creates a manager that shares only the store with the others. */
     CacheManager manager() {
-        return manager(NearSettings.STANDARD);
+        return manager(environment(connect()));
     }
 
     /** Creates a manager whose caches have this near cache. */
-    CacheManager manager(NearSettings near) {
-        return manager(environment(connect(), near));
+    CacheManager manager(NearSettings.Mode near) {
+ return manager(environment(connect(), near));
     }
 
     /** Creates a manager with this environment. Its URI is only a name. */
@@ -72,11 +70,22 @@ final class SharedStore implements AutoCloseable {
 
     /** Returns a provider whose managers use the store, whatever their URIs are. */
     ConcordCachingProvider provider() {
-        return new ConcordCachingProvider((key, properties) -> environment(connect(), NearSettings.STANDARD));
+        return new ConcordCachingProvider((key, properties) -> environment(connect()));
     }
 
-    static ManagerEnvironment environment(StoreConnection connection, NearSettings near) {
-        return new ManagerEnvironment(connection, TIMEOUT, false, CODECS, near, Map.of(), CacheOptions.STANDARD);
+    static ManagerEnvironment environment(StoreConnection connection, NearSettings.Mode near) {
+        return environment(connection, "near-cache=" + near, "near-cache-staleness-millis=3600000", "near-cache-entries-max=100");
+    }
+
+    /** @param settings lines without the prefix {@code concord.client} */
+    static ManagerEnvironment environment(StoreConnection connection, String... settings) {
+        var properties = new Properties();
+        for (var setting : settings) {
+            var parts = setting.split("=", 2);
+            properties.put("concord.client." + parts[0], parts[1]);
+        }
+        var read = ClientSettings.read(ClientSettings.DEFAULT_URI, properties, SharedStore.class.getClassLoader());
+        return new ManagerEnvironment(connection, TIMEOUT, false, CODECS, read.near(), read.caches());
     }
 
     /** Advances the time of the store. */

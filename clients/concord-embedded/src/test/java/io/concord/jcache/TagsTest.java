@@ -185,7 +185,7 @@ class TagsTest {
     @ParameterizedTest
     @EnumSource
     void entries_that_this_jvm_evicts_are_gone_at_once(NearSettings.Mode mode) {
-        var ours = shared.manager(new NearSettings(mode, Duration.ofMinutes(1), 100, 1_000_000));
+        var ours = shared.manager(mode);
         var near = cache(ours, "products");
         for (var i = 0; i < 50; i++) {
             near.put("7", "lamp");
@@ -201,7 +201,7 @@ class TagsTest {
     @ParameterizedTest
     @EnumSource
     void entries_that_another_jvm_evicts_are_gone_soon(NearSettings.Mode mode) {
-        var near = cache(shared.manager(new NearSettings(mode, Duration.ofMinutes(1), 100, 1_000_000)), "products");
+        var near = cache(shared.manager(mode), "products");
         products.putTagged("7", "lamp", Set.of("shop"));
         assertThat(near.get("7")).isEqualTo("lamp");
 

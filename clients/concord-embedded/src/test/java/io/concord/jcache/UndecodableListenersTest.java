@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.settings.CacheOptions;
-import io.concord.settings.NearSettings;
-import java.util.Map;
 import javax.cache.Cache;
 import javax.cache.configuration.FactoryBuilder;
 import javax.cache.configuration.MutableCacheEntryListenerConfiguration;
@@ -74,14 +72,13 @@ class UndecodableListenersTest {
     }
 
     private Cache<String, String> listeningCache(boolean unreadableIsMiss) {
-        var sound = SharedStore.environment(shared.connect(), NearSettings.STANDARD);
+        var sound = SharedStore.environment(shared.connect());
         var environment = new ManagerEnvironment(
                 sound.connection(),
                 sound.timeout(),
                 unreadableIsMiss,
                 sound.codecs(),
                 sound.near(),
-                Map.of(),
                 CacheOptions.STANDARD);
         return shared.manager(environment)
                 .createCache(

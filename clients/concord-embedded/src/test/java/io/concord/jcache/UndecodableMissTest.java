@@ -7,9 +7,7 @@ import io.concord.embedded.ConcordTest;
 import io.concord.embedded.EmbeddedConcord;
 import io.concord.jcache.api.ConcordCache;
 import io.concord.jcache.api.UndecodableException;
-import io.concord.settings.CacheOptions;
 import io.concord.settings.NearSettings;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -188,10 +186,9 @@ class UndecodableMissTest {
 
     /** Creates a manager whose caches treat undecodable entries as absent. */
     private CacheManager manager(NearSettings.Mode mode) {
-        var near = new NearSettings(mode, Duration.ofHours(1), 100, 1_000_000);
-        var known = SharedStore.environment(shared.connect(), near);
+                var known = SharedStore.environment(shared.connect(), mode);
         var environment = new ManagerEnvironment(
-                known.connection(), known.timeout(), true, known.codecs(), near, Map.of(), CacheOptions.STANDARD);
+                known.connection(), known.timeout(), true, known.codecs(), known.near(), known.caches());
         return shared.manager(environment);
     }
 

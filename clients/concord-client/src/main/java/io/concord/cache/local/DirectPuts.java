@@ -1,7 +1,8 @@
 package io.concord.cache.local;
 
+import java.util.stream.Stream;
+import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.objects.ValueDigest;
-import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.Key;
 import io.concord.core.operation.Invalidated.Slot;
 import io.concord.jcache.codec.LocalKeys;
@@ -38,11 +39,10 @@ final class DirectPuts {
     }
 
     /** @param warn gets the reason why the instances evict each other */
-    DirectPuts(CacheSetup setup, ChangedKeys changed, Consumer<String> warn) {
+    DirectPuts(ExpiryRules expiry, ChangedKeys changed, Consumer<String> warn) {
         this.changed = changed;
         this.warn = warn;
-        this.lifeNanos = setup.timeToLive()
-                .filter(time -> time.compareTo(Duration.ofNanos(WATCHED_NANOS)) < 0)
+        this.lifeNanos = Stream.of(expiry.timeToLive(), expiry.timeToIdle()).min(Duration::compareTo).filter(time -> time.compareTo(Duration.ofNanos(WATCHED_NANOS)) < 0)
                 .map(time -> time.toNanos() / 2)
                 .orElse(WATCHED_NANOS);
     }

@@ -1,5 +1,8 @@
 package io.concord.cache.local;
 
+import io.concord.settings.CacheSetting;
+import io.concord.cache.setup.ExpiryRules;
+import io.concord.settings.SettingValue;
 import static io.concord.core.operation.Invalidated.Slot.NO_DIGEST;
 
 import io.concord.cache.objects.HeapSize;
@@ -54,12 +57,17 @@ public final class LocalEntries implements ResultStore {
     private final CacheStatistics statistics;
     private final LocalKeys keys;
     private final Set<Class<?>> ambiguousClasses = ConcurrentHashMap.newKeySet();
-    private final CacheSetup setup;
+    private final ExpiryRules expiry;
+    private final long weightMax;
+
+    /** The default limit of entries if the application has set only {@code max-size}; otherwise 0. */
+    private final long unexpectedLimit;
+
     private final boolean servesStale;
     private final long staleNanosMax;
     private volatile BooleanSupplier isOffline = () -> false;
 
-    public LocalEntries(ClusterEntries cluster, Subscription subscription, CacheSetup setup, boolean servesStale) {
+    public LocalEntries(ClusterEntries cluster, Subscription subscription, CacheSetup setup, ExpiryRules expiry, boolean servesStale) {
         this.cluster = cluster;
         this.subscription = subscription;
         this.cache = subscription.cache();
@@ -67,10 +75,13 @@ public final class LocalEntries implements ResultStore {
         this.connection = subscription.connection();
         this.statistics = cluster.background().wiring().statistics();
         this.keys = cluster.background().wiring().store().keys().ofLocalValues();
-        this.setup = setup;
+        this.expiry = expiry.isFixed() ? new ExpiryRules.Times(expiry.timeToLive(), expiry.timeToIdle()) : expiry;
+        this.weightMax = setup.localWeightMax();
+        var entriesMax = setup.find(CacheSetting.MAX_ENTRIES);
+        this.unexpectedLimit = weightMax != Long.MAX_VALUE && entriesMax.origin().equals(SettingValue.DEFAULT) ? entriesMax.value() : 0;
         this.servesStale = servesStale;
-        this.staleNanosMax = nanos(setup.staleMaxAge());
-        this.directPuts = new DirectPuts(setup, cache.changed, this::warnOfMutualEvictions);
+        this.staleNanosMax = nanos(setup.get(CacheSetting.STALE_MAX_AGE));
+        this.directPuts = new DirectPuts(expiry, cache.changed, this::warnOfMutualEvictions);
     }
 
     private void warnOfMutualEvictions(String reason) {
@@ -210,7 +221,7 @@ public final class LocalEntries implements ResultStore {
 
     /** Asks for the application's weight only if the cache has a limit. */
     long weigh(Object key, Object value, Supplier<OptionalLong> ofApplication) {
-        long max = setup.localWeightMax();
+        long max = weightMax;
         if (max == Long.MAX_VALUE) {
             return 0;
         }
@@ -231,13 +242,12 @@ public final class LocalEntries implements ResultStore {
 
     private LocalMap.Entry entry(
             Object key, Object value, @Nullable Key name, int[] fingerprints, long stamp, long now) {
-        boolean isEternal = CacheSetup.isUnset(setup.expiry());
-        long ttl = isEternal ? Long.MAX_VALUE : nanos(setup.timeToLive());
-        long idle = isEternal ? Long.MAX_VALUE : nanos(setup.timeToIdle());
+        long ttl = nanos(expiry.timeToLive());
+long idle = nanos(expiry.timeToIdle());
         // A load of an outage also expires after it, because a writer may have stopped with unsent evictions.
         long limit = servesStale && isOffline.getAsBoolean() ? staleNanosMax : Long.MAX_VALUE;
         return new LocalMap.Entry(
-                key, value, name, fingerprints, stamp, now, ttl == idle ? limit : Math.min(ttl, limit), idle);
+                key, value, name, fingerprints, stamp, now, Math.min(ttl, limit), idle);
     }
 
     private boolean store(LocalMap.Entry entry, boolean replacing, long now) {
@@ -245,12 +255,15 @@ public final class LocalEntries implements ResultStore {
         if (kept) {
             statistics.localPut();
         }
+        if (unexpectedLimit != 0 && cache.localEntries() >= unexpectedLimit) {
+            cache.warnOnce("is full before it has reached its max-size", "max-entries has its default of " + unexpectedLimit + "; set a higher one");
+        }
         return kept;
     }
 
-    private static long nanos(Optional<Duration> time) {
-        return time.isEmpty() ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.convert(time.get());
-    }
+    private static long nanos(Duration time) {
+ return TimeUnit.NANOSECONDS.convert(time);
+ }
 
     /** Other clients may evict an ambiguous key under a name that this one cannot know. {@link LocalSearch} relies on the order. */
     int[] fingerprints(LocalKeys.Named key, Tags tags) {

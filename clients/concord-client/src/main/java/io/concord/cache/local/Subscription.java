@@ -1,5 +1,6 @@
 package io.concord.cache.local;
 
+import io.concord.settings.CacheSetting;
 import io.concord.cache.operation.NamespaceOpening;
 import io.concord.cache.setup.CacheSetup;
 import io.concord.core.model.EntryName;
@@ -52,7 +53,7 @@ public final class Subscription implements AutoCloseable {
         this.all = all;
         this.connection = all.subscriber.connection;
         this.opening = opening;
-        this.cache = all.open(namespace, setup.localEntriesMax());
+        this.cache = all.open(namespace, Math.min(setup.get(CacheSetting.MAX_ENTRIES), Integer.MAX_VALUE));
         cache.limitWeight(setup.localWeightMax());
     }
 

@@ -1,5 +1,7 @@
 package io.concord.cache.operation;
 
+import java.util.function.Supplier;
+import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.internal.DirectMisses;
 import io.concord.cache.statistics.CacheStatistics;
 import java.time.Duration;
@@ -17,7 +19,7 @@ import java.util.function.LongFunction;
 public record CacheWiring<K, V>(
         Arguments<K, V> arguments,
         EntryStore<K, V> store,
-        ExpiryRules expiry,
+        Supplier<ExpiryRules> rules,
         ReadThrough<K, V> loader,
         WriteThrough<K, V> writer,
         KeyLanes lanes,
@@ -68,7 +70,7 @@ public record CacheWiring<K, V>(
 
     public CacheWiring<K, V> with(EntryStore<K, V> other) {
         return new CacheWiring<>(
-                arguments, other, expiry, loader, writer, lanes, statistics, delivered, timeout, state);
+                arguments, other, rules, loader, writer, lanes, statistics, delivered, timeout, state);
     }
 
     /** Returns a copy without a loader and a writer. Its statistics count only for operators. */
@@ -76,8 +78,7 @@ public record CacheWiring<K, V>(
         var activity = statistics.activity();
         return new CacheWiring<>(
                 arguments,
-                store,
-                expiry,
+                store, rules,
                 new ReadThrough<>(null, false, activity),
                 new WriteThrough<>(null, lanes),
                 lanes,
@@ -87,12 +88,7 @@ public record CacheWiring<K, V>(
                 new OperationState());
     }
 
-    /** Warns if the expiry policy sends every read to the cluster. */
-    public void warnIfNearCacheIsUnused() {
-        if (!store.near().isOff()
-                && (!expiry.isFixed() || expiry.fixedForAccess().isPresent())) {
-            expiry.warnOnce("near-cache has no effect on cache '" + store.namespace()
-                    + "': with a time to idle or a custom expiry policy, each read goes to the cluster");
-        }
-    }
+    public ExpiryRules expiry() {
+ return rules.get();
+ }
 }

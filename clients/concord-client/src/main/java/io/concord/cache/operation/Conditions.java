@@ -112,7 +112,7 @@ public record Conditions<K, V>(Call<K, V> call) {
 
     private Decision<Replacement<V>> write(K key, V value, Content encoded, EntryState<V> state) {
         call.wiring().writer().write(key, value);
-        var expiry = call.wiring().expiry().forWrite(state);
+        var expiry = call.wiring().expiry().forWrite(state.isPresent());
         return new Decision<>(
                 Step.write(state, encoded, expiry),
                 new Replacement<>(state, true, state.isPresent() || expiry.isPresent()));

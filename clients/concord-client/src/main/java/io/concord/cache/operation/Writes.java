@@ -171,7 +171,7 @@ public record Writes<K, V>(Call<K, V> call) {
     private CompletionStage<OperationResult<Exchange<V>>> exchangedAfterMiss(Encoded<K> entry, long stamp) {
         return call.access().readFromCluster(entry.name()).thenCompose(state -> {
             var rules = call.wiring().expiry();
-            var expiry = rules.isFixed() ? Optional.of(rules.fixedForWrite()) : rules.forWrite(state);
+            var expiry = rules.isFixed() ? Optional.of(rules.fixedForWrite()) : rules.forWrite(state.isPresent());
             return expiry.map(term -> new LoadedPuts<>(call).put(entry, term, stamp))
                     .orElseGet(() -> call.lenient().delete(entry.name(), Precondition.none(), true))
                     .thenApply(written ->
@@ -212,7 +212,7 @@ public record Writes<K, V>(Call<K, V> call) {
     private record Exchange<V>(EntryState<V> before, boolean stored) {}
 
     private Decision<Exchange<V>> decided(Encoded<K> entry, EntryState<V> state) {
-        var expiry = call.wiring().expiry().forWrite(state);
+        var expiry = call.wiring().expiry().forWrite(state.isPresent());
         return new Decision<>(
                 Step.write(state, entry.content(), expiry),
                 new Exchange<>(state, state.isPresent() || expiry.isPresent()));

@@ -1,73 +1,110 @@
 package io.concord.cache.setup;
 
-import io.concord.core.model.Limits;
-import io.concord.jcache.api.Eviction;
-import io.concord.settings.NearSettings;
-import java.time.Duration;
 import java.util.Optional;
-import javax.cache.expiry.EternalExpiryPolicy;
-import javax.cache.expiry.ExpiryPolicy;
-import org.jspecify.annotations.Nullable;
+import io.concord.settings.NearSettings;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingLayer;
+import java.util.Set;
+import io.concord.settings.SettingValue;
+import java.util.HashMap;
+import static io.concord.settings.CacheSetting.CONTENTS;
+import static io.concord.settings.CacheSetting.EVICTABLE;
+import static io.concord.settings.CacheSetting.MAX_ENTRIES;
+import static io.concord.settings.CacheSetting.MAX_SIZE;
+import static io.concord.settings.CacheSetting.PUT_AFTER_MISS;
+import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
+import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
+import static io.concord.settings.SettingSource.FRAMEWORK;
+import static io.concord.settings.SettingValue.DEFAULT;
+import io.concord.jcache.api.Eviction;
 
-/**
- * The resolved settings of one cache.
- *
- * @param evictableIfEmpty whether a namespace without entries becomes evictable if {@code eviction} leaves that open
- * @param sharesValues whether hits of the near cache return the same mutable object
- * @param localEntriesMax the limit of local values in this instance; positive
- * @param localWeightMax the limit of the weight of local values in this instance; {@link Long#MAX_VALUE} for none
- * @param isPrivate whether local keys and values must not leave this instance
- * @param staleMaxAge how long {@code on-unavailable=stale} uses a value after it was last known to be current
- */
-public record CacheSetup(
-        ExpiryPolicy expiry,
-        Eviction eviction,
-        boolean evictableIfEmpty,
-        NearSettings.Mode nearCache,
-        boolean sharesValues,
-        int localEntriesMax,
-        long localWeightMax,
-        boolean isPrivate,
-        Optional<Duration> staleMaxAge,
-        boolean putAfterMissIsLoad) {
-    public CacheSetup withoutExpiry() {
-        return withExpiry(new EternalExpiryPolicy());
+/** The effective settings of one cache with their origins, for its local or its shared values. Immutable. */
+public final class CacheSetup {
+    private static final String SESSIONS_OF_SHIRO = "shiro-activeSessionCache";
+
+    final CacheSources sources;
+    final ExpiryChoice expiryChoice;
+    final boolean isLocal;
+
+    private final SettingLayer sharedLimits;
+    private final ExpiryRules expiry;
+    private final SettingLayer values;
+
+    /** @param near has the default limit of local values */
+    CacheSetup(CacheSources sources, NearSettings near, boolean isLocal) {
+        this.sources = sources;
+        this.isLocal = isLocal;
+        this.sharedLimits = SizeChoice.ofSharedValues(sources);
+        var chosen = ExpiryChoice.of(sources);
+        // An entry in the cluster may be state, so the preset gives it no expiry.
+        this.expiryChoice = isLocal
+                ? chosen.forLocalValues(sources, ofPreset(TIME_TO_LIVE).filter(time -> !sources.isTimestamps()))
+                : chosen;
+        this.expiry = expiryChoice.rules();
+        var all = new HashMap<CacheSetting<?>, SettingValue<?>>();
+        CacheSetting.all().forEach(setting -> resolve(setting).ifPresent(value -> all.put(setting, value)));
+        all.keySet().removeAll(Set.of(TIME_TO_LIVE, TIME_TO_IDLE, EVICTABLE, MAX_ENTRIES, MAX_SIZE));
+        this.values = new SettingLayer(all)
+                .with(expiryChoice.times())
+                .with(isLocal ? SizeChoice.ofLocalValues(sources, near) : sharedLimits);
     }
 
-    CacheSetup withExpiry(ExpiryPolicy policy) {
-        return new CacheSetup(
-                policy,
-                eviction,
-                evictableIfEmpty,
-                nearCache,
-                sharesValues,
-                localEntriesMax,
-                localWeightMax,
-                isPrivate,
-                staleMaxAge,
-                putAfterMissIsLoad);
+    private <T> Optional<SettingValue<T>> resolve(CacheSetting<T> setting) {
+        if (setting != CONTENTS) {
+            return sources.chosen(setting).or(() -> ofPreset(setting));
+        }
+        // The keys of Hibernate's timestamps are the names of tables, and earlier clients must read them.
+        return sources.chosen(setting).or(() -> sources.ofPreset(setting)).filter(contents -> isLocal && !sources.isTimestamps());
     }
 
-    /** Returns whether the policy is the one of a configuration that sets none. */
-    public static boolean isUnset(ExpiryPolicy policy) {
-        return policy.getClass() == EternalExpiryPolicy.class;
+    /** The preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the preset covers that region. */
+    private <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
+        return sources.ofPreset(setting)
+                .filter(value -> sources.isTimestamps() || !(isState() || sources.name().equals(SESSIONS_OF_SHIRO)));
     }
 
-    /** Returns the time to live of a new entry, which may be zero; empty if it never expires. */
-    public Optional<Duration> timeToLive() {
-        return finite(expiry.getExpiryForCreation());
+    boolean isState() {
+        return keepsEntries() || (sources.isIrreplaceable() && !sources.name().equals("default"));
     }
 
-    /** Returns the time to live that a read gives to an entry; empty if reads change nothing. */
-    public Optional<Duration> timeToIdle() {
-        return finite(expiry.getExpiryForAccess());
+    /** Returns whether the application has set {@code evictable=false}. */
+    public boolean keepsEntries() {
+        return !sharedLimits.get(EVICTABLE).or(() -> sources.layer(FRAMEWORK).get(EVICTABLE)).orElse(true);
     }
 
-    private static Optional<Duration> finite(javax.cache.expiry.@Nullable Duration time) {
-        return Optional.ofNullable(time)
-                .filter(given -> !given.isEternal())
-                .map(given -> given.getTimeUnit().toMillis(given.getDurationAmount()))
-                .filter(millis -> millis <= Limits.TTL_MILLIS_MAX)
-                .map(Duration::ofMillis);
+    public <T> T get(CacheSetting<T> setting) {
+        return find(setting).value();
+    }
+
+    public <T> SettingValue<T> find(CacheSetting<T> setting) {
+        return values.find(setting).orElseGet(() -> new SettingValue<>(setting.standard(isLocal), DEFAULT));
+    }
+
+    public ExpiryRules expiry() {
+        return expiry;
+    }
+
+    /** Returns the settings of the cache's namespace. */
+    public Eviction eviction() {
+        return new Eviction(sharedLimits.get(EVICTABLE), sharedLimits.get(MAX_ENTRIES), sharedLimits.get(MAX_SIZE));
+    }
+
+    /** Returns whether a namespace without entries becomes evictable if {@link #eviction} leaves that open. */
+    public boolean evictableIfEmpty() {
+        return sources.evictableIfEmpty();
+    }
+
+    /** Returns the limit of the weight of local values; {@link Long#MAX_VALUE} for none. */
+    public long localWeightMax() {
+        return get(MAX_SIZE) > 0 ? get(MAX_SIZE) : Long.MAX_VALUE;
+    }
+
+    /** Returns whether local keys and values must not leave this instance. */
+    public boolean isPrivate() {
+        return get(CONTENTS).equals("private");
+    }
+
+    public boolean putAfterMissIsLoad() {
+        return get(PUT_AFTER_MISS).equals("load");
     }
 }

@@ -1,237 +1,186 @@
 package io.concord.cache.setup;
 
-import io.concord.core.protocol.Durations;
-import io.concord.core.protocol.client.InstanceReport.Setting;
-import io.concord.jcache.api.CachePatterns;
+import io.concord.jcache.api.ResultMode;
+import java.util.Locale;
+import io.concord.jcache.api.ResultPolicy;
+import java.util.List;
+import io.concord.jcache.api.Values;
+import java.util.concurrent.ConcurrentHashMap;
 import io.concord.jcache.api.Eviction;
 import io.concord.jcache.api.OnUnavailable;
-import io.concord.jcache.api.ResultMode;
-import io.concord.jcache.api.ResultPolicy;
-import io.concord.jcache.api.Values;
-import io.concord.settings.CacheOptions;
-import io.concord.settings.LocalPreset;
-import io.concord.settings.NearSettings;
-import java.lang.System.Logger.Level;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import javax.cache.expiry.EternalExpiryPolicy;
-import javax.cache.expiry.ExpiryPolicy;
-import javax.cache.expiry.ModifiedExpiryPolicy;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.concord.settings.NearSettings;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingLayer;
+import io.concord.jcache.api.InvalidSettingsException;
+import io.concord.jcache.api.EffectiveSetting;
+import static io.concord.settings.CacheSetting.CONTENTS;
+import static io.concord.settings.CacheSetting.EVICTABLE;
+import static io.concord.settings.CacheSetting.LOCAL;
+import static io.concord.settings.CacheSetting.MAX_ENTRIES;
+import static io.concord.settings.CacheSetting.NEAR_CACHE;
+import static io.concord.settings.CacheSetting.ON_UNAVAILABLE;
+import static io.concord.settings.CacheSetting.PRESET;
+import static io.concord.settings.CacheSetting.PUT_AFTER_MISS;
+import static io.concord.settings.CacheSetting.STORE_BY_VALUE;
+import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
+import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
+import static io.concord.settings.CacheSetting.VALUES;
+import static io.concord.settings.SettingSource.CREATOR;
+import static io.concord.settings.SettingSource.FRAMEWORK;
+import static io.concord.settings.SettingSource.ONE_CACHE;
+import io.concord.core.protocol.client.InstanceReport.Setting;
+import java.lang.System.Logger.Level;
 
-/** Decides which source wins for each setting of one cache, and logs the settings that have no effect. Thread-safe. */
+/**
+ * Keeps the {@link CacheSetup} of one cache while frameworks add their settings. It knows how the cache is used, and so logs the settings
+ * that have no effect. Thread-safe.
+ */
 public final class SetupResolver {
     private static final System.Logger LOG = System.getLogger(SetupResolver.class.getName());
 
-    private static final String TIMESTAMPS = ".*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)";
-
-    /** Caches whose entries cannot be computed again: the default namespace, Hibernate's timestamps, Open Liberty's sessions. */
-    private static final Pattern IRREPLACEABLE =
-            Pattern.compile("default|" + TIMESTAMPS + "|com[.]ibm[.]ws[.]session[.].*");
-
-    private static final String SESSIONS_OF_SHIRO = "shiro-activeSessionCache";
-
     private final String name;
-    private final CacheOptions client;
     private final NearSettings near;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final Set<ResultMode> modes = ConcurrentHashMap.newKeySet();
-    private ExpiryPolicy expiry = new EternalExpiryPolicy();
-    private Eviction ofFramework = Eviction.UNSET;
-    private TierSizes ofCreator = TierSizes.NONE;
-    private boolean evictableIfEmpty;
-    private boolean expiresByClient;
-    private volatile Optional<Values> valuesOfFramework = Optional.empty();
-    private volatile Optional<OnUnavailable> onUnavailableOfFramework = Optional.empty();
-    private volatile Optional<Duration> staleMaxAgeOfFramework = Optional.empty();
+    private volatile CacheSetup shared;
+    private volatile CacheSetup local;
     private volatile boolean usedDirectly;
 
-    public SetupResolver(String name, CacheOptions client, NearSettings near) {
-        this.name = name;
-        this.client = client;
+    public SetupResolver(CacheSources sources, NearSettings near) {
+        this.name = sources.name();
         this.near = near;
+        this.shared = new CacheSetup(sources, near, false);
+        this.local = new CacheSetup(sources, near, true);
     }
 
     public String name() {
         return name;
     }
 
-    /** Takes the creator's policy, or else the client's time to live: containers create caches without a policy. */
-    public synchronized void createdWith(ExpiryPolicy policy, @Nullable Duration ofClient) {
-        expiry = policy;
-        if (ofClient != null && CacheSetup.isUnset(policy)) {
-            expiresByClient = true;
-            expiry = afterWrite(ofClient);
-        } else if (ofClient != null) {
-            warn("concord.client.caches." + name
-                    + ".time-to-live has no effect: the cache was created with an expiry policy");
+    public CacheSetup ofSharedValues() {
+        return shared;
+    }
+
+    public CacheSetup ofLocalValues() {
+        return local;
+    }
+
+    private CacheSources sources() {
+        return shared.sources;
+    }
+
+    private synchronized void change(UnaryOperator<CacheSources> change) {
+        var changed = change.apply(sources());
+        if (!changed.equals(sources())) {
+            shared = new CacheSetup(changed, near, false);
+            local = new CacheSetup(changed, near, true);
         }
     }
 
-    private static ExpiryPolicy afterWrite(Duration time) {
-        return new ModifiedExpiryPolicy(new javax.cache.expiry.Duration(TimeUnit.MILLISECONDS, time.toMillis()));
+    /** Changes the layer of the framework. */
+    public void add(UnaryOperator<SettingLayer> change) {
+        change(sources -> sources.with(FRAMEWORK, change));
     }
 
-    /** Adds a framework's expiry, which all other sources override. */
-    public synchronized void addExpiry(ExpiryPolicy wanted) {
-        if (expiry.equals(wanted)) {
+    /** Adds a framework's expiry, unless it has given one before. */
+    public void addExpiry(ExpiryRules wanted) {
+        change(sources -> sources.hasExpiry(FRAMEWORK) ? sources : sources.withExpiry(FRAMEWORK, wanted));
+        var inEffect = (isLocal() ? local : shared).expiryChoice;
+        if (inEffect.includes(ExpiryChoice.of(sources().withExpiry(FRAMEWORK, wanted), FRAMEWORK))) {
             return;
         }
         var setting = "the configured time-to-live or time-to-idle";
-        if (!CacheSetup.isUnset(expiry)) {
+        if (inEffect.source() != null) {
             ignored(setting, "it has an expiry policy already, from its creator or from concord.client.caches");
-        } else if (isIrreplaceable()) {
-            logExemption(setting + " has no effect on cache '" + name + "'");
         } else {
-            expiry = wanted;
+            logExemption(setting + " has no effect on cache '" + name + "'");
         }
     }
 
-    /** Adds the size of another provider's configuration. That size overrides a framework's sizes, and any size of the client replaces it. */
-    public synchronized void addSize(TierSizes size) {
-        if (ofCache(client.maxEntries()).or(() -> ofCache(client.maxBytes())).isEmpty()) {
-            ofCreator = size;
+    /** Adds a framework's sizes. */
+    public void addEviction(Eviction eviction, boolean ifEmpty) {
+        boolean isGiven = !eviction.equals(Eviction.UNSET);
+        if (isGiven || ifEmpty) {
+            change(sources -> sources.with(FRAMEWORK, layer -> isGiven ? SizeChoice.with(layer, eviction) : layer).withEvictableIfEmpty(ifEmpty));
         }
-    }
-
-    /** Adds a framework's sizes, which those of the client override. */
-    public synchronized void addEviction(Eviction eviction, boolean ifEmpty) {
-        var given = !eviction.equals(Eviction.UNSET);
-        if (given || ifEmpty) {
-            ofFramework = given ? eviction : ofFramework;
-            evictableIfEmpty = ifEmpty && !isIrreplaceable();
+        if (!sources().tiers().equals(TierSizes.NONE) && eviction.maxEntries().or(eviction::maxBytes).isPresent()) {
+            log(Level.INFO, "cache '" + name + "' keeps the size of its configuration; " + key(MAX_ENTRIES) + " overrides that size");
         }
-        if (!ofCreator.equals(TierSizes.NONE)
-                && eviction.maxEntries().or(eviction::maxBytes).isPresent()) {
-            log(
-                    Level.INFO,
-                    "cache '" + name + "' keeps the size of its configuration; concord.client.caches." + name
-                            + ".max-entries overrides that size");
-        }
-        if (given && isIrreplaceable()) {
+        if (isGiven && sources().isIrreplaceable()) {
             logExemption("cache '" + name + "' ignores the eviction settings of the cache manager");
         }
     }
 
     /** Adds a framework's choices, for adapters that make none. */
     public void addMode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
-        valuesOfFramework = values;
-        onUnavailableOfFramework = onUnavailable;
+        add(layer -> withMode(layer, values, onUnavailable));
     }
 
-    public void addStaleMaxAge(Duration age) {
-        staleMaxAgeOfFramework = Optional.of(age);
+    private static SettingLayer withMode(SettingLayer layer, Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
+        Function<Enum<?>, String> word = value -> value.name().toLowerCase(Locale.ROOT);
+        return layer.with(VALUES, values.map(word)).with(ON_UNAVAILABLE, onUnavailable.map(word));
     }
 
-    public synchronized CacheSetup current() {
-        var own = new Eviction(ofCache(client.evictable()), ofCache(client.maxEntries()), ofCache(client.maxBytes()));
-        var other = isIrreplaceable() ? Eviction.UNSET : ofFramework;
-        var eviction = new Eviction(
-                evictable(own).or(() -> evictable(other)),
-                own.maxEntries().or(other::maxEntries),
-                own.maxBytes().or(other::maxBytes));
-        long localMax = own.maxEntries()
-                .or(ofFramework::maxEntries)
-                .filter(limit -> limit > 0)
-                .orElse((long) near.entriesMax());
-        long localBytes = eviction.maxBytes().orElse(0L);
-        if (!ofCreator.equals(TierSizes.NONE)) {
-            localMax = ofCreator.localEntries(near.entriesMax());
-            localBytes = ofCreator.localBytes();
-            // Ehcache demands a size also for state, so that size alone makes no shared cache evictable.
-            eviction = eviction.evictable().orElse(evictableIfEmpty) ? ofCreator.shared() : eviction;
+    /**
+     * Checks the expiry, once the framework has added its settings.
+     *
+     * @throws InvalidSettingsException if the settings give both times to shared values, and cannot be meant for local caches
+     */
+    public void checkExpiry() {
+        if (hasBothTimes() && shared.expiryChoice.source() != CREATOR && !isLocal() && !sources().client().isLocalByDefault()) {
+            throw new InvalidSettingsException(List.of("cache '" + name + "' has shared values, which have one expiry: set time-to-live ("
+                    + shared.find(TIME_TO_LIVE).origin() + ") or time-to-idle (" + shared.find(TIME_TO_IDLE).origin()
+                    + "), not both. Local values can have both"));
         }
-        return new CacheSetup(
-                expiry,
-                eviction,
-                evictableIfEmpty,
-                ofCache(near.modes()).orElse(near.mode()),
-                ofCache(near.sharing()).orElse(false),
-                (int) Math.min(localMax, Integer.MAX_VALUE),
-                localBytes > 0 ? localBytes : Long.MAX_VALUE,
-                isPrivate(client.ofPreset(LocalPreset.CONTENTS)),
-                chosen(client.staleMaxAge(), staleMaxAgeOfFramework, Duration::parse),
-                chosen(client.putAfterMiss(), Optional.empty(), "LOAD"::equals).orElse(false));
+        for (var time : List.of(TIME_TO_LIVE, TIME_TO_IDLE)) {
+            if (sources().layer(ONE_CACHE).get(time).filter(own -> !own.equals((isLocal() ? local : shared).get(time))).isPresent()) {
+                warn(key(time) + " has no effect: the cache was created with an expiry policy");
+            }
+        }
+        if (shared.get(NEAR_CACHE) != NearSettings.Mode.OFF && !shared.expiry().ignoresReads()) {
+            ignored("near-cache", "with a time to idle or a custom expiry policy, each read goes to the cluster");
+        }
     }
 
-    /** Like {@link #current}, with the expiry that the preset gives only to local values. */
-    public synchronized CacheSetup ofLocalValues() {
-        return ofPreset(LocalPreset.TIME_TO_LIVE)
-                .filter(time -> CacheSetup.isUnset(expiry) && !isTimestamps(name))
-                .map(time -> current().withExpiry(afterWrite(time)))
-                .orElseGet(this::current);
-    }
-
-    /** The preset leaves state alone. Concord's region of timestamps keeps no values in an instance, so the preset covers that region. */
-    private <T> Optional<T> ofPreset(T value) {
-        return client.ofPreset(value)
-                .filter(given -> isTimestamps(name) || !(isState() || name.equals(SESSIONS_OF_SHIRO)));
-    }
-
-    private boolean isState() {
-        return keepsEntries() || (isIrreplaceable() && !name.equals("default"));
+    private boolean hasBothTimes() {
+        return shared.expiry() instanceof ExpiryRules.Times times && times.hasBoth();
     }
 
     /** Returns whether the preset would make this cache faster, and the application has made no choice about its hits. */
     public boolean lacksChoice() {
-        return client.preset().isEmpty()
-                && client.values().ofAll().isEmpty()
-                && client.values().ofCaches().isEmpty()
-                && valuesOfFramework.isEmpty()
-                && current().nearCache() == NearSettings.Mode.OFF
+        return sources().chosen(PRESET).isEmpty()
+                && sources().chosen(VALUES).isEmpty()
+                && sources().client().ofAnyCache(VALUES).isEmpty()
+                && shared.get(NEAR_CACHE) == NearSettings.Mode.OFF
                 && !isLocal()
-                && !isState();
-    }
-
-    /** The keys of Hibernate's timestamps are the names of tables, and earlier clients must read them. */
-    private boolean isPrivate(Optional<String> byDefault) {
-        return !name.matches(TIMESTAMPS)
-                && chosen(client.contents(), Optional.<String>empty(), word -> word)
-                        .or(() -> byDefault)
-                        .equals(Optional.of("PRIVATE"));
+                && !shared.isState();
     }
 
     /** Notes that cached methods store their keys and values in the cluster. */
     public void noteShared() {
-        if ("LOAD".equals(client.putAfterMiss().ofCaches().get(name))) {
+        if (sources().ofOwnName().get(PUT_AFTER_MISS).equals(Optional.of("load"))) {
             ignored("put-after-miss=load", "its values are shared");
         }
-        warnOfUnusedSize();
-        if (isPrivate(Optional.empty())) {
-            ignored(
-                    "contents=private",
-                    "its keys and values are in the cluster; set values=local, or contents=visible for this cache");
+        warnOfSharedLimits();
+        if (local.isPrivate() && sources().chosen(CONTENTS).isPresent()) {
+            ignored("contents=private", "its keys and values are in the cluster; set values=local, or contents=visible for this cache");
         }
     }
 
-    private synchronized void warnOfUnusedSize() {
-        if (!ofCreator.equals(TierSizes.NONE)
-                && !isIrreplaceable()
-                && current().eviction().evictable().isEmpty()) {
-            ignored(
-                    "the configured size",
-                    "its values are shared, and may be state; set concord.client.caches." + name
-                            + ".evictable=true to apply the size, max-entries for another size, or evictable=false to keep all entries");
+    private void warnOfSharedLimits() {
+        if (!sources().tiers().equals(TierSizes.NONE) && !sources().isIrreplaceable() && shared.eviction().evictable().isEmpty()) {
+            ignored("the configured size", "its values are shared, and may be state; set " + key(EVICTABLE)
+                    + "=true to apply the size, max-entries for another size, or evictable=false to keep all entries");
         }
-    }
-
-    /** Returns whether the application has set {@code evictable=false}. */
-    public synchronized boolean keepsEntries() {
-        return !current().eviction().evictable().or(ofFramework::evictable).orElse(true);
-    }
-
-    private static Optional<Boolean> evictable(Eviction given) {
-        boolean hasLimit = given.maxEntries().orElse(0L) > 0 || given.maxBytes().orElse(0L) > 0;
-        return given.evictable().or(() -> hasLimit ? Optional.of(true) : Optional.empty());
+        if (hasBothTimes()) {
+            warn("cache '" + name + "' has shared values, which cannot have both times of expiry. An entry expires the shorter time"
+                    + " after its last write, even if it is read. Set only time-to-live or time-to-idle for this cache");
+        }
     }
 
     /** Returns the mode of a new view for cached methods. */
@@ -241,75 +190,54 @@ public final class SetupResolver {
 
     /** See {@link io.concord.jcache.api.ConcordCache#resultMode}. */
     public ResultMode mode(Optional<Values> values, Optional<OnUnavailable> onUnavailable) {
-        var place = values(values);
-        var mode = new ResultMode(
-                place,
-                chosen(client.onUnavailable(), onUnavailable.or(() -> onUnavailableOfFramework), OnUnavailable::valueOf)
-                        .or(() -> ofPreset(LocalPreset.ON_UNAVAILABLE).map(OnUnavailable::valueOf))
-                        .orElse(place == Values.LOCAL ? OnUnavailable.MISS : OnUnavailable.FAIL));
-        modes.add(mode);
-        if (mode.isLocal()) {
-            warnOfLocalLimit(current());
-        } else if (mode.onUnavailable() == OnUnavailable.STALE) {
+        var ofAdapter = sources().with(FRAMEWORK, layer -> layer.with(withMode(SettingLayer.EMPTY, values, onUnavailable)));
+        boolean isLocal = setupOf(ofAdapter, false).get(VALUES).equals(LOCAL);
+        var inOutage = OnUnavailable.valueOf(setupOf(ofAdapter, isLocal).get(ON_UNAVAILABLE).toUpperCase(Locale.ROOT));
+        if (isLocal && !local.get(EVICTABLE)) {
+            warn("cache '" + name + "' can lose entries despite evictable=false: each instance keeps up to "
+                    + local.get(MAX_ENTRIES)
+                    + " local values, and a put evicts its key in the other instances; set values=shared for this cache");
+        } else if (!isLocal && inOutage == OnUnavailable.STALE) {
             warn("on-unavailable=stale acts like miss for cache '" + name + "': it needs values=local");
         }
+        var mode = new ResultMode(isLocal ? Values.LOCAL : Values.SHARED, inOutage);
+        modes.add(mode);
         return mode;
     }
 
-    private void warnOfLocalLimit(CacheSetup setup) {
-
-        if (!setup.eviction().evictable().orElse(true)) {
-            warn(
-                    "cache '" + name + "' can lose entries despite evictable=false: each instance keeps up to "
-                            + setup.localEntriesMax()
-                            + " local values, and a put evicts its key in the other instances; set values=shared for this cache");
-        }
-    }
-
-    private Values values(Optional<Values> ofAdapter) {
-        return chosen(client.values(), ofAdapter.or(() -> valuesOfFramework), Values::valueOf)
-                .or(() -> ofPreset(LocalPreset.VALUES).map(Values::valueOf))
-                .orElse(Values.SHARED);
-    }
-
-    private <T> Optional<T> chosen(CacheOptions.Choice choice, Optional<T> ofAdapter, Function<String, T> parser) {
-        return ofCache(choice.ofCaches())
-                .map(parser)
-                .or(() -> ofAdapter)
-                .or(() -> choice.ofAll().map(parser));
+    private CacheSetup setupOf(CacheSources wanted, boolean isLocal) {
+        var known = isLocal ? local : shared;
+        return known.sources.equals(wanted) ? known : new CacheSetup(wanted, near, isLocal);
     }
 
     /**
      * Returns whether the calls of JCache's own interface use local values. A default does not make a known cache of state local.
      *
-     * @param createdByValue the choice of the cache's creator, which the client's setting overrides
      * @throws UnsupportedOperationException if the cache is to be stored by reference, and no setting chooses its values
      */
-    public boolean storesByReference(boolean createdByValue) {
-        if (ofCache(client.storeByValue()).orElse(createdByValue)) {
+    public boolean storesByReference() {
+        if (shared.get(STORE_BY_VALUE)) {
             return false;
         }
-        var key = "concord.client.caches." + name + ".values";
-        var place = chosen(client.values(), valuesOfFramework, Values::valueOf)
-                .or(() -> client.ofPreset(values(Optional.empty())))
-                .orElseThrow(() -> new UnsupportedOperationException("cache '" + name
-                        + "' is to be stored by reference, but the entries of a cluster are stored by value. Set " + key
-                        + "=local if the application can load its values again, or " + key
-                        + "=shared if it holds state, such as sessions or counters"));
-        return place == Values.LOCAL
-                && (!isState() || client.values().ofCaches().containsKey(name));
+        if (sources().chosen(VALUES).or(() -> sources().ofPreset(VALUES)).isEmpty()) {
+            throw new UnsupportedOperationException("cache '" + name
+                    + "' is to be stored by reference, but the entries of a cluster are stored by value. Set " + key(VALUES)
+                    + "=local if the application can load its values again, or " + key(VALUES)
+                    + "=shared if it holds state, such as sessions or counters");
+        }
+        return shared.get(VALUES).equals(LOCAL) && (!shared.isState() || sources().ofOwnName().get(VALUES).isPresent());
     }
 
     /** Notes a call of JCache's own interface that uses the entries of the cluster. */
     public void noteDirectUse() {
         if (!usedDirectly) {
             usedDirectly = true;
-            warnOfUnusedSize();
+            warnOfSharedLimits();
             if (isLocal()) {
                 warn("cache '" + name + "' is used through the JCache interface, where its values stay shared"
-                        + (current().isPrivate() ? " and visible" : "")
-                        + ", because it is stored by value. If the application can load its values again, set concord.client.caches."
-                        + name + ".store-by-value=false");
+                        + (local.isPrivate() ? " and visible" : "")
+                        + ", because it is stored by value. If the application can load its values again, set "
+                        + key(STORE_BY_VALUE) + "=false");
             } else {
                 noteShared();
             }
@@ -318,9 +246,7 @@ public final class SetupResolver {
 
     /** Returns whether cached methods have local values, or will have them. */
     public boolean isLocal() {
-        return modes.isEmpty()
-                ? values(Optional.empty()) == Values.LOCAL
-                : modes.stream().anyMatch(ResultMode::isLocal);
+        return modes.isEmpty() ? shared.get(VALUES).equals(LOCAL) : modes.stream().anyMatch(ResultMode::isLocal);
     }
 
     /** Returns whether any user of the cache fails during an outage. */
@@ -328,87 +254,22 @@ public final class SetupResolver {
         return usedDirectly || (modes.isEmpty() ? !isLocal() : modes.stream().anyMatch(ResultMode::needsCluster));
     }
 
-    /**
-     * Returns the settings that only this instance knows, for operators.
-     *
-     * @param hasFixedExpiry false for a policy of the application, which must not get additional calls
-     */
-    public synchronized List<Setting> describe(boolean isLocal, boolean hasFixedExpiry) {
-        var setup = isLocal ? ofLocalValues() : current();
-        var all = new ArrayList<Setting>();
-        all.add(described("values", isLocal ? Values.LOCAL : Values.SHARED, Values.SHARED, client.values()));
-        var ttl = !hasFixedExpiry
-                ? "by " + expiry.getClass().getSimpleName()
-                : setup.timeToIdle()
-                        .map(idle -> Durations.compact(idle) + " after the last use")
-                        .or(() -> setup.timeToLive().map(Durations::compact))
-                        .orElse("none");
-        all.add(described("time-to-live", ttl, expiresByClient, CacheSetup.isUnset(setup.expiry())));
-        all.add(
-                isLocal
-                        ? described(
-                                "max-entries",
-                                setup.localEntriesMax() + " in each instance",
-                                ofCache(client.maxEntries()).isPresent(),
-                                setup.localEntriesMax() == NearSettings.STANDARD.entriesMax()
-                                        && ofFramework.maxEntries().isEmpty())
-                        : described(
-                                "near-cache",
-                                word(setup.nearCache()),
-                                false,
-                                setup.nearCache() == NearSettings.Mode.OFF));
-        if (isLocal && setup.localWeightMax() != Long.MAX_VALUE) {
-            all.add(described(
-                    "max-size",
-                    setup.localWeightMax() + " in each instance",
-                    ofCache(client.maxBytes()).isPresent(),
-                    false));
+    /** See {@link io.concord.jcache.api.ConcordCache#effectiveSettings}. */
+    public Map<String, EffectiveSetting> effective(boolean storesByValue) {
+        if (modes.isEmpty() && storesByValue) {
+            var byValue = sources().with(ONE_CACHE, layer -> withMode(layer, Optional.of(Values.SHARED), Optional.of(OnUnavailable.FAIL)));
+            return new SetupText(setupOf(byValue, false)).all();
         }
-        if (isLocal && setup.putAfterMissIsLoad()) {
-            all.add(described("put-after-miss", "load", false, false));
-        }
-        if (isLocal && setup.isPrivate()) {
-            all.add(described(Setting.CONTENTS, "private", false, false));
-        }
-        modes.forEach(mode -> all.add(described(
-                Setting.ON_UNAVAILABLE,
-                mode.onUnavailable(),
-                mode.isLocal() ? OnUnavailable.MISS : OnUnavailable.FAIL,
-                client.onUnavailable())));
-        if (isLocal && modes.stream().anyMatch(mode -> mode.onUnavailable() == OnUnavailable.STALE)) {
-            setup.staleMaxAge()
-                    .ifPresent(age -> all.add(described("stale-max-age", Durations.compact(age), false, false)));
-        }
-        return all;
+        return new SetupText(isLocal() ? local : shared).all();
     }
 
-    /** Names no key: the starter translates its own properties into these, so the application may not contain that key. */
-    private Setting described(String setting, Enum<?> value, Enum<?> standard, CacheOptions.Choice choice) {
-        boolean isChosen =
-                ofCache(choice.ofCaches()).isPresent() || choice.ofAll().isPresent();
-        return described(setting, word(value), false, value == standard && !isChosen);
+    /** Returns the settings that only this instance knows, for operators. */
+    public List<Setting> describe(boolean isLocal) {
+        return new SetupText(isLocal ? local : shared).forOperators(modes);
     }
 
-    private Setting described(String setting, String value, boolean isOfCache, boolean isDefault) {
-        var other = isDefault ? Setting.DEFAULT : Setting.APPLICATION;
-        return new Setting(setting, value, isOfCache ? "concord.client.caches." + name + "." + setting : other);
-    }
-
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Returns whether the cache has Hibernate's timestamps. */
-    public static boolean isTimestamps(String cache) {
-        return cache.matches(TIMESTAMPS);
-    }
-
-    private boolean isIrreplaceable() {
-        return IRREPLACEABLE.matcher(name).matches();
-    }
-
-    private <T> Optional<T> ofCache(Map<String, T> byName) {
-        return CachePatterns.find(byName, name);
+    private String key(CacheSetting<?> setting) {
+        return "concord.client.caches." + name + "." + setting;
     }
 
     private void ignored(String setting, String reason) {
@@ -417,7 +278,7 @@ public final class SetupResolver {
 
     /** Hibernate's timestamps get no warning: a correct application has defaults, and cannot exempt this cache from them. */
     private void logExemption(String fact) {
-        log(name.matches(TIMESTAMPS) ? Level.INFO : Level.WARNING, fact + ": its entries cannot be computed again");
+        log(sources().isTimestamps() ? Level.INFO : Level.WARNING, fact + ": its entries cannot be computed again");
     }
 
     private void warn(String message) {

@@ -183,4 +183,12 @@ public interface ConcordCache<K, V> extends Cache<K, V> {
     default int unsentEvictions() {
         return 0;
     }
+
+    /**
+     * Returns the settings that this instance applies to the cache, by names such as {@code time-to-live}. Sends no request, so it does not
+     * show the operator's settings. If cached methods or Hibernate use the cache, these are their settings.
+     */
+    default Map<String, EffectiveSetting> effectiveSettings() {
+        return Map.of();
+    }
 }

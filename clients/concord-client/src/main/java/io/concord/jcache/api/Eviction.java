@@ -7,7 +7,7 @@ import java.util.Optional;
  * operator's settings of the namespace override these, see {@code docs/shared/memory.md}.
  *
  * @param evictable if empty, a limit makes the cache evictable. A cache that is not evictable refuses writes at its limit
- * @param maxEntries limit of the number of entries; 0 removes it
+ * @param maxEntries limit of the number of entries; 0 removes it for shared values, and restores the default of 10,000 for local values
  * @param maxBytes limit of the total size of keys, values, content types and tags; 0 removes it
  */
 public record Eviction(Optional<Boolean> evictable, Optional<Long> maxEntries, Optional<Long> maxBytes) {
@@ -32,7 +32,7 @@ public record Eviction(Optional<Boolean> evictable, Optional<Long> maxEntries, O
 
     private static void requireLimit(String name, long limit) {
         if (limit < 0) {
-            throw new IllegalArgumentException(name + " is " + limit + "; it must be positive, or 0 for no limit");
+            throw new IllegalArgumentException(name + " is " + limit + "; it must be positive, or 0 for the default");
         }
     }
 }

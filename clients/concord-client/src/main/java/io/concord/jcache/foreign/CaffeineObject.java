@@ -16,7 +16,7 @@ record CaffeineObject(Reflected configuration, Omissions omissions) {
         return ForeignSettings.of(omissions.hasTimeToLive() ? Optional.empty() : expiry(), size());
     }
 
-    /** An entry has one time in Concord. The shortest of Caffeine's times keeps no entry longer than Caffeine does. */
+    /** The time of a refresh becomes a time to live, which keeps no value longer than Caffeine does. */
     private Optional<ExpiryPolicy> expiry() {
         if (configuration.call("getExpiryFactory").as(Optional.class).isPresent()) {
             omissions.refuseCustomExpiry();
@@ -39,13 +39,17 @@ record CaffeineObject(Reflected configuration, Omissions omissions) {
         if (writeNanos == NEVER && refreshNanos == NEVER) {
             return Optional.of(ForeignSettings.timeToIdle(shortest));
         }
-        if (shortest.toNanos() < writeNanos) {
+        var timeToLive = Duration.ofNanos(Math.min(writeNanos, refreshNanos));
+        if (refreshNanos < writeNanos) {
             omissions.warn(
-                    shortest.toNanos() == refreshNanos ? "the refresh" : "both times of expiry",
-                    "entries expire " + shortest.toMillis() + " ms after a write, unless you set "
+                    "the refresh",
+                    "entries expire " + timeToLive.toMillis() + " ms after a write, unless you set "
                             + omissions.key("time-to-live"));
         }
-        return Optional.of(ForeignSettings.timeToLive(shortest));
+        return Optional.of(
+                shortest.equals(timeToLive) || shortest.toMillis() == 0
+                        ? ForeignSettings.timeToLive(shortest)
+                        : new TwoTimes(timeToLive, shortest));
     }
 
     private TierSizes size() {

@@ -1,6 +1,7 @@
 package io.concord.jcache.foreign;
 
-import io.concord.jcache.api.CachePatterns;
+import io.concord.cache.setup.CacheSources;
+import io.concord.settings.CacheSetting;
 import io.concord.jcache.api.InvalidSettingsException;
 import io.concord.settings.ClientKey;
 import io.concord.settings.ClientSettings;
@@ -42,7 +43,7 @@ public record ForeignUri(URI uri, ClassLoader loader) {
     public EhcacheFile read(ClientSettings settings) {
         try {
             Predicate<String> hasTimeToLive =
-                    cache -> CachePatterns.find(settings.ttls(), cache).isPresent();
+                    cache -> CacheSources.of(cache, settings.caches()).chosen(CacheSetting.TIME_TO_LIVE).isPresent();
             return ehcacheRoot(XmlText.decode(bytes()))
                     .map(root -> new EhcacheReader(toString(), loader, hasTimeToLive).read(root))
                     .orElseGet(() -> ignore("the file does not have the format of Ehcache 3", settings.opening()));

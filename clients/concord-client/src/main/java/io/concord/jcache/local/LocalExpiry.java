@@ -1,7 +1,7 @@
 package io.concord.jcache.local;
 
 import io.concord.cache.local.LocalContents;
-import io.concord.cache.operation.ExpiryRules;
+import io.concord.cache.setup.ExpiryRules;
 import io.concord.core.model.Expiry;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

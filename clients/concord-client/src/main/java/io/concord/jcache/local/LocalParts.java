@@ -1,5 +1,6 @@
 package io.concord.jcache.local;
 
+import io.concord.cache.setup.ExpiryRules;
 import io.concord.cache.CacheEngine;
 import io.concord.cache.ResultParts;
 import io.concord.cache.ResultState;
@@ -55,7 +56,7 @@ public final class LocalParts<K, V> {
                 policy,
                 new Call<>(plain, background.where()),
                 new NearReads<>(plain, false),
-                isStandard ? setup : setup.withoutExpiry());
+                isStandard ? setup.expiry() : ExpiryRules.UNSET);
         this.state = ResultParts.of(results).state();
         this.contents =
                 new LocalContents(Objects.requireNonNull(ResultParts.of(results).local()));

@@ -114,7 +114,7 @@ public record Invocations<K, V>(Call<K, V> call) {
         // Before the writer, which must not store a value that the cache refuses.
         var value = call.encoded(name, entry.getKey(), entry.getValue());
         call.wiring().writer().write(entry.getKey(), entry.getValue());
-        var expiry = call.wiring().expiry().forWrite(state);
+        var expiry = call.wiring().expiry().forWrite(state.isPresent());
         return decision(
                 Step.write(state, value, expiry), returned, state, state.isPresent() || expiry.isPresent() ? 1 : 0);
     }

@@ -1,5 +1,9 @@
 package io.concord.cache.setup;
 
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingSource;
+import io.concord.settings.NearSettings;
+import io.concord.settings.SettingType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.jcache.api.Eviction;
@@ -10,7 +14,6 @@ import io.concord.settings.ClientSettings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
-import javax.cache.expiry.ModifiedExpiryPolicy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,25 +24,23 @@ class LocalPresetTest {
         var prices = cache("prices", "preset=local");
 
         assertThat(mode(prices)).isEqualTo(new ResultMode(Values.LOCAL, OnUnavailable.MISS));
-        assertThat(prices.ofLocalValues().timeToLive()).contains(Duration.ofHours(1));
-        assertThat(prices.ofLocalValues().localEntriesMax()).isEqualTo(10_000);
+        assertThat(prices.ofLocalValues().expiry().timeToLive()).isEqualTo(Duration.ofHours(1));
+        assertThat(prices.ofLocalValues().get(CacheSetting.MAX_ENTRIES)).isEqualTo(10_000);
         assertThat(prices.ofLocalValues().isPrivate()).isTrue();
-        assertThat(prices.storesByReference(false)).isTrue();
-        assertThat(prices.storesByReference(true)).isFalse();
-        assertThat(prices.current().timeToLive()).isEmpty();
-        assertThat(prices.current().eviction()).isEqualTo(Eviction.UNSET);
+        assertThat(prices.storesByReference()).isTrue();
+        assertThat(cache("prices", "preset=local", "caches.prices.store-by-value=true").storesByReference()).isFalse();
+        assertThat(prices.ofSharedValues().expiry().timeToLive()).isEqualTo(SettingType.NEVER);
+        assertThat(prices.ofSharedValues().eviction()).isEqualTo(Eviction.UNSET);
     }
 
     @Test
     void settings_and_the_configuration_of_a_cache_override_the_preset() {
-        var prices = cache("prices", "preset=local", "contents=visible", "on-unavailable=stale");
-
-        prices.createdWith(new ModifiedExpiryPolicy(javax.cache.expiry.Duration.ETERNAL), null);
-        prices.addSize(TierSizes.ofEntries(50_000));
+        var prices = new SetupResolver(sources("prices", "preset=local", "contents=visible", "on-unavailable=stale")
+ .withExpiry(SettingSource.CREATOR, ExpiryRules.Times.toLive(SettingType.NEVER)).withTiers(TierSizes.ofEntries(50_000)), NearSettings.STANDARD);
 
         assertThat(mode(prices).onUnavailable()).isEqualTo(OnUnavailable.STALE);
-        assertThat(prices.ofLocalValues().timeToLive()).isEmpty();
-        assertThat(prices.ofLocalValues().localEntriesMax()).isEqualTo(50_000);
+        assertThat(prices.ofLocalValues().expiry().timeToLive()).isEqualTo(SettingType.NEVER);
+        assertThat(prices.ofLocalValues().get(CacheSetting.MAX_ENTRIES)).isEqualTo(50_000);
         assertThat(prices.ofLocalValues().isPrivate()).isFalse();
     }
 
@@ -49,16 +50,16 @@ class LocalPresetTest {
         var state = cache(name, "preset=local", "caches.logins.evictable=false");
 
         assertThat(mode(state)).isEqualTo(new ResultMode(Values.SHARED, OnUnavailable.FAIL));
-        assertThat(state.storesByReference(false)).isFalse();
+        assertThat(state.storesByReference()).isFalse();
     }
 
     @Test
     void hibernates_timestamps_are_not_stored_by_reference_and_never_expire() {
         var timestamps = cache("default-update-timestamps-region", "preset=local");
 
-        assertThat(timestamps.storesByReference(false)).isFalse();
-        assertThat(timestamps.ofLocalValues().timeToLive()).isEmpty();
-        assertThat(timestamps.current().eviction()).isEqualTo(Eviction.UNSET);
+        assertThat(timestamps.storesByReference()).isFalse();
+        assertThat(timestamps.ofLocalValues().expiry().timeToLive()).isEqualTo(SettingType.NEVER);
+        assertThat(timestamps.ofSharedValues().eviction()).isEqualTo(Eviction.UNSET);
     }
 
     @ParameterizedTest
@@ -73,12 +74,16 @@ class LocalPresetTest {
     }
 
     private static SetupResolver cache(String name, String... settings) {
+        return new SetupResolver(sources(name, settings), NearSettings.STANDARD);
+    }
+
+    private static CacheSources sources(String name, String... settings) {
         var properties = new Properties();
         for (var setting : settings) {
             var parts = setting.split("=", 2);
             properties.put("concord.client." + parts[0], parts[1]);
         }
         var read = ClientSettings.read(ClientSettings.DEFAULT_URI, properties, LocalPresetTest.class.getClassLoader());
-        return new SetupResolver(name, read.caches(), read.near());
+        return CacheSources.of(name, read.caches()).with(SettingSource.CREATOR, layer -> layer.with(CacheSetting.STORE_BY_VALUE, Optional.of(false)));
     }
 }

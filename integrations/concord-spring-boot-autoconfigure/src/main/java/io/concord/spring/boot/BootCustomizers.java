@@ -25,7 +25,7 @@ interface BootCustomizers {
 
     /** The caches of a customizer count unless the property is false. JHipster shows their hits, and has no setting for that. */
     private static void enableStatistics(ConcordCacheManager manager, Environment environment) {
-        if (!NearCacheKeys.disablesStatistics(environment)) {
+        if (!StarterSettings.disablesStatistics(environment)) {
             var caches = manager.getCacheManager();
             caches.getCacheNames().forEach(name -> caches.enableStatistics(name, true));
         }

@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import io.concord.cache.internal.FrameworkSettings;
 import io.concord.jcache.api.Values;
 import io.concord.spring.CacheSettings;
 import io.concord.spring.Fallback;
@@ -15,7 +16,8 @@ import org.springframework.util.unit.DataSize;
 /**
  * Settings of one cache, or the defaults of all caches. A setting without a value is taken from the defaults.
  *
- * @param timeToLive Time to live of an entry after its last write. By default, entries never expire.
+ * @param timeToLive Time to live of an entry after its last write, or 'never'. The default is one hour for local
+ *     values with the preset, and otherwise 'never'.
  * @param keyPrefix Prefix of every key, so that applications can share a cache.
  * @param tags Tags of every entry, at most 8.
  * @param onIncompatibleValue What happens if this version of the application cannot decode an entry: 'fail' throws an exception
@@ -26,14 +28,15 @@ import org.springframework.util.unit.DataSize;
  * @param awaitWrites Whether put, evict and clear wait for the cluster. By default, they do. Otherwise they block no thread, and
  *     failures are logged.
  * @param evictable Whether a full cache evicts entries. By default, a new or empty cache does, and so does one with a limit.
- * @param maxEntries Limit of the number of entries. 0 removes the limit. The operator's limit overrides it.
+ * @param maxEntries Limit of the number of entries. 0 stands for the default: 10,000 local values, or any number of shared
+ *     values. For shared values, the operator's limit overrides it.
  * @param maxSize Limit of the total size of keys and values, such as '64MB'; for local values, of their weight in
  *     each instance. 0 removes the limit. The operator's limit overrides it.
  * @param nearCache Whether reads may use values in the application's memory: 'off', 'validated', 'bounded' or 'coherent'. For
  *     the defaults, 'concord.client.near-cache' overrides it.
  * @param shareValues Whether hits in memory return the same object even if it is mutable. Only for single caches.
- * @param timeToIdle Time after the last read or write at which an entry expires, instead of a time to live. A shared hit then
- *     costs as much as a write.
+ * @param timeToIdle Time after the last read or write at which an entry expires, or 'never'. Local values can also have a
+ *     time to live. Shared values cannot, and their hits then cost as much as writes.
  * @param values Whether values are in the cluster ('shared', the default) or stay in each instance ('local'). For the defaults,
  *     'concord.client.values' overrides it.
  * @param contents Whether callers that may read the cache can look at its local keys and values: 'visible' (default) or 'private'.
@@ -224,14 +227,10 @@ public record CacheEntryProperties(
      * @throws InvalidConfigurationPropertyValueException if a value is invalid
      */
     CacheSettings over(CacheSettings defaults, String property) {
-        if (timeToLive != null && timeToIdle != null) {
-            throw new InvalidConfigurationPropertyValueException(
-                    property + ".time-to-idle",
-                    timeToIdle,
-                    "An entry has one expiry: set time-to-live or time-to-idle, not both.");
-        }
+        
         var settings = changed(defaults, property + ".time-to-live", timeToLive, CacheSettings::withTimeToLive);
-        settings = changed(settings, property + ".time-to-idle", timeToIdle, CacheSettings::withTimeToIdle);
+        settings = changed(settings, property + ".time-to-idle", timeToIdle, (before, time) ->
+                timeToLive == null && !time.equals(FrameworkSettings.NEVER) ? before.withTimeToIdle(time) : before.with("time-to-idle", time.toString()));
         settings = changed(settings, property + ".key-prefix", keyPrefix, CacheSettings::withKeyPrefix);
         settings = changed(
                 settings, property + ".tags", tags, (before, own) -> before.withTags(own.toArray(String[]::new)));
@@ -260,7 +259,7 @@ public record CacheEntryProperties(
                 settings.onUnavailableSet(),
                 settings.verify(),
                 Objects.requireNonNullElse(followDatabase, settings.followDatabase()),
-                settings.staleMaxAge());
+                settings.staleMaxAge(), settings.others());
     }
 
     /** Changes one setting. If the value is refused, the exception names its property. */

@@ -1,5 +1,6 @@
 package io.concord.spring.boot;
 
+import io.concord.cache.internal.FrameworkSettings;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -55,6 +56,10 @@ final class CacheNames {
 
     private CacheNames() {}
 
+    private static boolean isSetting(String name) {
+        return SETTINGS.contains(uniform(name)) || FrameworkSettings.types().keySet().stream().map(CacheNames::uniform).anyMatch(uniform(name)::equals);
+    }
+
     private static String uniform(String setting) {
         return setting.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
     }
@@ -79,7 +84,7 @@ final class CacheNames {
 
     private static String bracketed(String property) {
         var parts = PROPERTY.matcher(property);
-        return parts.matches() && !parts.group(2).matches("[\\w-]+") && SETTINGS.contains(uniform(parts.group(3)))
+        return parts.matches() && !parts.group(2).matches("[\\w-]+") && isSetting(parts.group(3))
                 ? parts.group(1) + "[" + parts.group(2) + "]" + property.substring(parts.end(2))
                 : property;
     }
@@ -118,7 +123,7 @@ final class CacheNames {
 
     static Binder binder(Environment environment, BindHandler handler) {
         return new Binder(
-                sources(environment), new PropertySourcesPlaceholdersResolver(environment), null, null, handler);
+                sources(environment), new PropertySourcesPlaceholdersResolver(environment), null, null, new NeverHandler(handler));
     }
 
     /** Logs or refuses the settings whose cache cannot be told. */
@@ -127,7 +132,7 @@ final class CacheNames {
             refuseUnbindable(source);
             for (var name : source.getPropertyNames()) {
                 var variable = VARIABLE.matcher(name);
-                if (variable.matches() && !SETTINGS.contains(uniform(variable.group(1)))) {
+                if (variable.matches() && !isSetting(variable.group(1))) {
                     LOG.log(
                             System.Logger.Level.WARNING,
                             name

@@ -48,7 +48,8 @@ record ClientConnection(
     /** Returns the settings of a cache manager, which reports under the name of the application. */
     Properties ofCaches() {
         var settings = settings();
-        settings.put(ConcordCaches.APPLICATION, application);
+        unknown.ofCaches().forEach(settings::putIfAbsent);
+settings.put(ConcordCaches.APPLICATION, application);
         return settings;
     }
 

@@ -7,7 +7,6 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
-import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.cache.support.NullValue;
@@ -34,13 +33,13 @@ final class ClientRuntimeHints implements RuntimeHintsRegistrar {
                                 .withField("currentInterceptorIndex"));
         registerSerialization(hints, SimpleKey.class);
         registerSerialization(hints, NullValue.class);
-        BindableRuntimeHintsRegistrar.forTypes(NearCacheKeys.Near.class).registerHints(hints);
+        
         Boot3.registerHints(hints, classLoader);
         hints.resources()
                 .registerPattern("META-INF/services/javax.cache.spi.CachingProvider")
                 .registerPattern("META-INF/services/io.concord.jcache.api.ValueFormatProvider")
                 .registerPattern("io/concord/transport/version.txt")
-                .registerPattern("concord.properties");
+                .registerPattern("io/concord/transport/commit.txt").registerPattern("concord.properties");
     }
 
     // Justification: Spring Framework before 7.0.6 has only the deprecated way.

@@ -1,5 +1,8 @@
 package io.concord.spring.boot;
 
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.context.annotation.Role;
+import org.springframework.beans.factory.config.BeanDefinition;
 import io.concord.spring.ConcordCacheManager;
 import io.concord.spring.ConcordCacheManagerBuilder;
 import io.concord.spring.boot.internal.cache.Managers;
@@ -40,6 +43,12 @@ import org.springframework.core.io.ResourceLoader;
 @EnableConfigurationProperties(ConcordCacheProperties.class)
 @Import({BootCustomizers.OfBoot4.class, BootCustomizers.OfBoot3.class})
 public final class ConcordAutoConfiguration {
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ConfigurationPropertiesBindHandlerAdvisor concordNeverAdvisor() {
+        return NeverHandler::new;
+    }
+
     @Bean
     ConcordCacheManagerBuilder concordCacheManagerBuilder(
             ClientConnection connection,

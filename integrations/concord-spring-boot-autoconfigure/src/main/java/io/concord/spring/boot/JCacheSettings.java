@@ -5,7 +5,6 @@ import io.concord.jcache.api.ConcordCaches;
 import io.concord.spi.Suspendable;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +21,6 @@ import org.springframework.core.env.Environment;
 final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton, Suspendable {
     private static final System.Logger LOG = System.getLogger(JCacheSettings.class.getName());
     private static final String BOOTS_MANAGER = "jCacheCacheManager";
-    private static final Pattern OF_JCACHE = Pattern.compile(
-            ".*(preset|timetolive|timetoidle|evictable|maxentries|maxsize|nearcache|onunavailable|stalemaxage|putaftermiss|contents|(?<!allownull)values)");
-
     private final Environment environment;
     private final BeanFactory beans;
     private final List<ConcordCaches> configured = new CopyOnWriteArrayList<>();
@@ -92,9 +88,9 @@ final class JCacheSettings implements BeanPostProcessor, PriorityOrdered, SmartI
         }
         warn(
                 settings.filter(name ->
-                                !OF_JCACHE.matcher(name.replaceAll("[.-]", "")).matches())
+                                !name.endsWith(".preset") && !StarterSettings.isOfClient(name))
                         .filter(name ->
-                                !(name.endsWith("statistics") && NearCacheKeys.disablesStatistics(environment))),
+                                !(name.endsWith("statistics") && StarterSettings.disablesStatistics(environment))),
                 "JCache takes only expiry, sizes, values, contents, on-unavailable and the near cache; the rest needs @EnableCaching without spring.cache.type");
         warn(
                 ConcordCacheProperties.in(environment).caches().keySet().stream()

@@ -16,8 +16,10 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * Properties below {@code concord.client} that {@link ConcordClientProperties} does not contain. The client gets them unchanged:
  * it refuses a misspelt name and suggests the right one, where Boot would ignore it. Environment variables are left out, because
  * the client reads them itself.
+ *
+ * @param ofCaches the result of {@link StarterSettings}
  */
-record UnknownSettings(Properties settings) {
+record UnknownSettings(Properties settings, Properties ofCaches) {
     private static final ConfigurationPropertyName PREFIX =
             ConfigurationPropertyName.of(ConcordClientProperties.PREFIX);
 
@@ -27,10 +29,10 @@ record UnknownSettings(Properties settings) {
         for (var source : CacheNames.sources(environment)) {
             names(source, known).forEach(name -> put(settings, source, name, environment));
         }
-        NearCacheKeys.addTo(settings, environment);
+        
         joinList("exact-keys", settings, environment);
         joinList("cache-names", settings, environment);
-        return new UnknownSettings(settings);
+        return new UnknownSettings(settings, StarterSettings.in(environment));
     }
 
     /** The client takes one text, but YAML may give a list. */

@@ -1,5 +1,7 @@
 package io.concord.spring.boot;
 
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.concord.settings.ClientKey;
@@ -43,10 +45,11 @@ class MetadataTest {
         var expected = Stream.of(
                         Arrays.stream(ClientKey.values()).map(ClientKey::key),
                         names("concord.cache", ConcordCacheProperties.class),
+CacheSetting.of(SettingSource.FRAMEWORK).stream().map(setting -> "concord.cache.defaults." + setting),
                         names("concord.config", ConcordConfigProperties.class),
                         names("concord.health", ConcordHealthProperties.class),
                         Stream.of("management.health.concord.enabled"))
-                .flatMap(names -> names)
+                .flatMap(names -> names).distinct()
                 .toList();
 
         assertThat(properties)
@@ -55,6 +58,26 @@ class MetadataTest {
         assertThat(properties)
                 .allSatisfy(property ->
                         assertThat(property.getString("description")).endsWith("."));
+    }
+
+    @Test
+    void the_defaults_and_hints_of_the_caches_are_those_of_the_constants() {
+        CacheSetting.all().forEach(this::compare);
+    }
+
+    private <T> void compare(CacheSetting<T> setting) {
+        var names = "concord[.](client|cache|cache[.]defaults)[.]" + setting;
+        var parser = setting.type().parser();
+        for (var property : properties) {
+            var standard = property.get("defaultValue");
+            if (property.getString("name").matches(names) && standard != null) {
+                assertThat(parser.apply(standard.toString().replace("\"", ""))).contains(setting.standard(false));
+            }
+        }
+        hints.stream()
+                .filter(hint -> hint.getString("name").matches(names))
+                .flatMap(hint -> hint.getJsonArray("values").getValuesAs(JsonObject.class).stream())
+                .forEach(value -> assertThat(parser.apply(value.getString("value"))).isPresent());
     }
 
     @Test

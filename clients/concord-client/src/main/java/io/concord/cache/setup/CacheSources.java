@@ -1,0 +1,118 @@
+package io.concord.cache.setup;
+
+import java.util.EnumMap;
+import java.util.function.UnaryOperator;
+import io.concord.settings.CacheSetting;
+import io.concord.settings.SettingLayer;
+import io.concord.settings.SettingSource;
+import io.concord.settings.SettingValue;
+import java.util.Optional;
+import io.concord.jcache.api.CachePatterns;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.HashMap;
+import io.concord.settings.CacheOptions;
+import static io.concord.settings.CacheSetting.MAX_ENTRIES;
+import static io.concord.settings.CacheSetting.MAX_SIZE;
+import static io.concord.settings.CacheSetting.PRESET;
+import static io.concord.settings.CacheSetting.TIME_TO_IDLE;
+import static io.concord.settings.CacheSetting.TIME_TO_LIVE;
+import static io.concord.settings.SettingSource.ALL_CACHES;
+import static io.concord.settings.SettingSource.FRAMEWORK;
+import static io.concord.settings.SettingSource.ONE_CACHE;
+
+/**
+ * The input of a {@link CacheSetup}: a layer for each source, and the parts of a configuration that are no settings. Immutable.
+ *
+ * @param policies the expiries that two times cannot express
+ * @param evictableIfEmpty whether a namespace without entries becomes evictable if no setting decides that
+ */
+public record CacheSources(
+        String name,
+        CacheOptions client,
+        Map<SettingSource, SettingLayer> layers,
+        Map<SettingSource, ExpiryRules> policies,
+        TierSizes tiers,
+        boolean evictableIfEmpty) {
+    private static final Pattern TIMESTAMPS = Pattern.compile(".*(update-timestamps-region|UpdateTimestampsCache|TimestampsRegion)");
+
+    /** Returns the sources that the client's settings fill. */
+    public static CacheSources of(String name, CacheOptions client) {
+        var layers = Map.of(ALL_CACHES, client.ofClient().ofAll(), ONE_CACHE, matching(client.ofClient(), name));
+        return new CacheSources(name, client, layers, Map.of(), TierSizes.NONE, false);
+    }
+
+    private static SettingLayer matching(CacheOptions.Layers all, String name) {
+        return CachePatterns.matching(all.ofCaches().keySet(), name).stream()
+                .map(all.ofCaches()::get)
+                .reduce(SettingLayer.EMPTY, SettingLayer::with);
+    }
+
+    SettingLayer layer(SettingSource source) {
+        return layers.getOrDefault(source, SettingLayer.EMPTY);
+    }
+
+    SettingLayer ofStarter() {
+        return client.ofStarter().ofAll().with(matching(client.ofStarter(), name));
+    }
+
+    /** Returns the client's settings that name this cache without a pattern. */
+    SettingLayer ofOwnName() {
+        return client.ofClient().ofCaches().getOrDefault(name, SettingLayer.EMPTY);
+    }
+
+    /** Returns the value of the strongest source; empty if only a preset or a default applies. */
+    public <T> Optional<SettingValue<T>> chosen(CacheSetting<T> setting) {
+        return setting.sources().stream().flatMap(source -> layer(source).find(setting).stream()).findFirst();
+    }
+
+    public <T> Optional<SettingValue<T>> ofPreset(CacheSetting<T> setting) {
+        return chosen(PRESET).flatMap(preset -> setting.inPreset(preset.value()).map(preset::implying));
+    }
+
+    boolean hasExpiry(SettingSource source) {
+        return policies.containsKey(source)
+                || layer(source).find(TIME_TO_LIVE).isPresent()
+                || layer(source).get(TIME_TO_IDLE).filter(ExpiryRules::isFinite).isPresent();
+    }
+
+    public CacheSources with(SettingSource source, UnaryOperator<SettingLayer> change) {
+        var all = new EnumMap<>(layers);
+        var changed = change.apply(layer(source));
+        all.put(source, source == FRAMEWORK ? changed.withOriginsOf(ofStarter()) : changed);
+        return new CacheSources(name, client, all, policies, tiers, evictableIfEmpty);
+    }
+
+    public CacheSources withExpiry(SettingSource source, ExpiryRules expiry) {
+        if (expiry instanceof ExpiryRules.Times times) {
+            var idle = Optional.of(times.timeToIdle()).filter(ExpiryRules::isFinite);
+            var live = Optional.of(times.timeToLive()).filter(time -> idle.isEmpty() || times.hasBoth());
+            return with(source, layer -> layer.with(TIME_TO_LIVE, live).with(TIME_TO_IDLE, idle));
+        }
+        var all = new HashMap<>(policies);
+        all.put(source, expiry);
+        return  new CacheSources(name, client, layers, all, tiers, evictableIfEmpty);
+    }
+
+    /** Adds the size of another provider's configuration. That size overrides a framework's sizes, and any size of the client replaces it. */
+    public CacheSources withTiers(TierSizes size) {
+        var own = layer(ONE_CACHE);
+        return own.get(MAX_ENTRIES).or(() -> own.get(MAX_SIZE)).isPresent()
+                ? this
+                : new CacheSources(name, client, layers, policies, size, evictableIfEmpty);
+    }
+
+    CacheSources withEvictableIfEmpty(boolean ifEmpty) {
+        return new CacheSources(name, client, layers, policies, tiers, ifEmpty && !isIrreplaceable());
+    }
+
+    /** Returns whether the cache has Hibernate's timestamps. */
+    public boolean isTimestamps() {
+        return TIMESTAMPS.matcher(name).matches();
+    }
+
+    /** Returns whether the entries cannot be computed again: the default namespace, Hibernate's timestamps, Open Liberty's sessions. */
+    boolean isIrreplaceable() {
+        return name.equals("default") || isTimestamps() || name.startsWith("com.ibm.ws.session.");
+    }
+}

@@ -1,0 +1,24 @@
+package io.concord.jcache.foreign;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import javax.cache.expiry.ExpiryPolicy;
+import java.io.Serializable;
+
+/** A policy with a time to live and a time to idle. JCache's methods cannot express that, so they give each write the time to idle. */
+public record TwoTimes(Duration timeToLive, Duration timeToIdle) implements ExpiryPolicy, Serializable {
+    @Override
+    public javax.cache.expiry.Duration getExpiryForCreation() {
+        return ForeignSettings.timeToLive(timeToIdle).getExpiryForCreation();
+    }
+
+    @Override
+    public javax.cache.expiry.Duration getExpiryForUpdate() {
+        return getExpiryForCreation();
+    }
+
+    @Override
+    public javax.cache.expiry.@Nullable Duration getExpiryForAccess() {
+        return null;
+    }
+}

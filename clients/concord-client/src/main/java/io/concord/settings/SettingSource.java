@@ -1,0 +1,22 @@
+package io.concord.settings;
+
+import java.util.List;
+/** A source of a cache's settings. All sources override the preset, and the preset overrides the default. */
+public enum SettingSource {
+    /** The configuration of {@code createCache}, or another provider's file. */
+    CREATOR,
+    /** The keys below {@code concord.client.caches}. */
+    ONE_CACHE,
+    /** Spring's {@code CacheSettings}, or the calls of another adapter. */
+    FRAMEWORK,
+    /** The keys directly below {@code concord.client}. */
+    ALL_CACHES;
+
+    /** The order for new settings. The first source wins. */
+    static final List<SettingSource> USUAL = List.of(ONE_CACHE, FRAMEWORK, ALL_CACHES);
+
+    /** The client cannot tell which caches hold sessions or rate limits, so some settings have no key for all caches. */
+    static final List<SettingSource> BY_NAME = List.of(ONE_CACHE, FRAMEWORK);
+
+    static final List<SettingSource> OF_EXPIRY = List.of(CREATOR, ONE_CACHE, FRAMEWORK);
+}

@@ -1,0 +1,133 @@
+package io.concord.spring.boot;
+
+import io.concord.embedded.EmbeddedConcord;
+import io.concord.spring.ConcordSpringCache;
+import io.concord.spring.CacheSettings;
+import org.junit.jupiter.api.Test;
+import io.concord.embedded.ConcordTest;
+import org.springframework.context.ApplicationContext;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import javax.cache.configuration.MutableConfiguration;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.time.Duration;
+import java.util.function.Function;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.concord.jcache.api.Values;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import javax.cache.CacheManager;
+import io.concord.spring.ConcordCacheManager;
+import io.concord.spring.Fallback;
+import javax.cache.expiry.EternalExpiryPolicy;
+
+/** A cache applies its times and limits, and tells them with their origins. */
+@ConcordTest
+class EffectiveSettingsTest {
+    /** No read gives up on a slow machine. */
+    private static final String WAITING = " client.on-unavailable=fail";
+
+    @ParameterizedTest
+    @CsvSource({
+        "cache.defaults.tags=eu, time-to-live, 1h (concord.cache.preset)",
+        "cache.defaults.time-to-live=60000, time-to-live, 1m (concord.cache.defaults.time-to-live)",
+        "cache.defaults.time-to-live=never, time-to-live, never (concord.cache.defaults.time-to-live)",
+        "cache.caches.b*.timeToLive=NEVER, time-to-live, never (concord.cache.caches.b*.time-to-live)",
+        "client.caches.books.time-to-live=never, time-to-live, never (concord.client.caches.books.time-to-live)",
+        "cache.caches.books.time-to-idle=2h, time-to-live, never (default)",
+        "cache.defaults.time-to-idle=1m cache.caches.books.time-to-idle=never, time-to-idle, never (default)",
+        "cache.defaults.time-to-idle=1m cache.caches.books.time-to-live=2h, time-to-idle, never (default)",
+        "cache.caches.books.values=shared, time-to-live, never (default)",
+        "cache.caches.books.values=shared, values, shared (concord.cache.caches.books.values)",
+        "cache.caches.books.share-values=yes, share-values, true (concord.cache.caches.books.share-values)",
+        "cache.defaults.max-entries=5 cache.caches.books.max-entries=0, max-entries, 10000 (default)",
+        "cache.defaults.max-size=1KB, max-size, 1024 (concord.cache.defaults.max-size)"
+    })
+    void a_cache_tells_each_value_with_its_origin(String settings, String name, String expected) {
+        application(settings).run(context -> assertThat(books(context).getEffectiveSettings().get(name)).hasToString(expected));
+    }
+
+    @Test
+    void the_settings_of_a_cache_include_the_preset() {
+        application("cache.caches.books.time-to-idle=5m").run(context -> {
+            var settings = books(context).getSettings();
+
+            assertThat(settings.timeToLive()).contains(Duration.ofHours(1));
+            assertThat(settings.timeToIdle()).contains(Duration.ofMinutes(5));
+            assertThat(settings.onUnavailable()).isEqualTo(Fallback.MISS);
+            assertThat(settings.values()).contains(Values.LOCAL);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "cache.caches.*s.time-to-idle=30m",
+        "cache.defaults.time-to-live=70m cache.defaults.time-to-idle=30m",
+        "cache.defaults.time-to-live=70m cache.caches.*s.time-to-idle=30m client.preset=none client.values=local",
+        "client.caches.*.time-to-live=70m client.caches.*.time-to-idle=30m client.preset=none client.values=local"
+    })
+    void local_values_expire_by_both_times(String settings, EmbeddedConcord store) {
+        application(settings + WAITING).run(context -> {
+            var pages = context.getBean(CacheManager.class).createCache("pages", new MutableConfiguration<>().setStoreByValue(false));
+            for (var key : List.of("popular", "idle")) {
+                books(context).put(key, "Dune");
+                pages.put(key, "welcome");
+            }
+            Function<String, List<Boolean>> hits = key -> List.of(books(context).get(key) != null, pages.get(key) != null);
+
+            for (int read = 0; read < 2; read++) {
+                store.advance(Duration.ofMinutes(25));
+                assertThat(hits.apply("popular")).containsOnly(true);
+            }
+            assertThat(hits.apply("idle")).containsOnly(false);
+            store.advance(Duration.ofMinutes(25));
+            assertThat(hits.apply("popular")).containsOnly(false);
+        });
+    }
+
+    @Test
+    void never_and_an_explicit_eternal_policy_override_the_defaults(EmbeddedConcord store) {
+        application("cache.defaults.time-to-live=1m cache.caches.books.time-to-live=never" + WAITING).run(context -> {
+            var pages = context.getBean(CacheManager.class).createCache("pages",
+                    new MutableConfiguration<>().setStoreByValue(false).setExpiryPolicyFactory(EternalExpiryPolicy::new));
+            books(context).put(1, "Dune");
+            pages.put(1, "welcome");
+
+            store.advance(Duration.ofHours(2));
+
+            assertThat(books(context).get(1, String.class)).isEqualTo("Dune");
+            assertThat(pages.get(1)).isEqualTo("welcome");
+            assertThat(books(context).getSettings().timeToLive()).isEmpty();
+        });
+    }
+
+    @Test
+    void both_times_as_the_default_of_shared_values_stop_the_start() {
+        application("client.preset=none cache.defaults.time-to-live=1h cache.defaults.time-to-idle=1m")
+                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContainingAll("not both", "concord.cache.defaults.time-to-idle"));
+    }
+
+    @Test
+    void code_gives_any_setting_by_its_name() {
+        var visible = CacheSettings.DEFAULTS.with("contents", "visible");
+
+        application("cache.defaults.contents=private")
+                .withBean(ConcordCacheManagerBuilderCustomizer.class, () -> builder -> builder.withCache("books", visible))
+                .run(context -> assertThat(books(context).getEffectiveSettings().get("contents")).hasToString("visible (application)"));
+        assertThatIllegalArgumentException().isThrownBy(() -> visible.with("ttl", "1h")).withMessageContaining("time-to-live");
+        assertThatIllegalArgumentException().isThrownBy(() -> visible.with("time-to-idle", "soon")).withMessageContaining("or never");
+    }
+
+    private static ApplicationContextRunner application(String settings) {
+        return Applications.withCaching()
+                .withPropertyValues("concord.cache.preset=local")
+                .withPropertyValues(Stream.of(settings.split(" ", -1)).map("concord."::concat).toArray(String[]::new));
+    }
+
+    private static ConcordSpringCache books(ApplicationContext context) {
+        return requireNonNull(context.getBean(ConcordCacheManager.class).getConcordCache("books"));
+    }
+}
